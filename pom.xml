@@ -27,7 +27,7 @@
     <module>core/scheduler</module>
     <module>core/simulator</module>
     <module>core/control</module>
-    <module>edge/rehearsal</module>
+    <module>edge/simulated</module>
     <module>edge/pacemaker</module>
     <module>edge/http</module>
     <module>app/schedulerd</module>
@@ -83,7 +83,7 @@
     <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
     <systole.thorough>false</systole.thorough>
     <systole.random.documents>500</systole.random.documents>
-    <systole.walk.transitions>1000</systole.walk.transitions>
+    <systole.simulation.transitions>1000</systole.simulation.transitions>
 
     <rewrite>false</rewrite>
     <!-- The test classes of a module run side by side, the tests of a class in turn. -->
@@ -137,7 +137,7 @@
       </dependency>
       <dependency>
         <groupId>io.systole</groupId>
-        <artifactId>systole-rehearsal</artifactId>
+        <artifactId>systole-simulated</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -496,7 +496,7 @@
         <errorprone.warnings/>
         <systole.thorough>true</systole.thorough>
         <systole.random.documents>2500</systole.random.documents>
-        <systole.walk.transitions>4000</systole.walk.transitions>
+        <systole.simulation.transitions>4000</systole.simulation.transitions>
       </properties>
       <modules>
         <module>app/packages</module>

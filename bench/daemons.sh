@@ -59,12 +59,12 @@ ask() { # NAME PROGRAM POLICY SECONDS-OF-REST
     printf '%s ' "$1"
     # The pause lets each daemon save its input.
     unshare --net --mount --fork --pid --mount-proc --kill-child bash "$folder/ask" "$2" "$4" \
-        "${java[@]}" io.systole.bench.AskDaemon "$questions/$size/$3" $((250 + hosts * vms / 18))
+        "${java[@]}" io.systole.bench.SendRequests "$questions/$size/$3" $((250 + hosts * vms / 18))
 }
 
 for size in "${sizes[@]}"; do
     hosts=${size%x*} vms=${size#*x}
-    [ -e "$questions/$size/continuity/06" ] || "${java[@]}" io.systole.bench.WriteQuestions "$hosts" "$vms" "$questions/$size"
+    [ -e "$questions/$size/continuity/06" ] || "${java[@]}" io.systole.bench.WriteRequests "$hosts" "$vms" "$questions/$size"
     echo "$hosts hosts, $vms VMs"
     "${java[@]}" io.systole.bench.TransportTiming "$questions/$size/pacemaker/01"
     {

@@ -47,7 +47,7 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
-      <artifactId>systole-rehearsal</artifactId>
+      <artifactId>systole-simulated</artifactId>
     </dependency>
     <!-- `systole scheduler` changes who decides in a running cluster. -->
     <dependency>

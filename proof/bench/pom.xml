@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
-      <artifactId>systole-rehearsal</artifactId>
+      <artifactId>systole-simulated</artifactId>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

@@ -56,8 +56,8 @@
           <systemPropertyVariables>
             <systole.scheduler.folder>${systole.scheduler.folder}</systole.scheduler.folder>
             <systole.packages.folder>app/packages/${build.folder}</systole.packages.folder>
-            <systole.torment.minutes>${minutes}</systole.torment.minutes>
-            <systole.torment.seed>${seed}</systole.torment.seed>
+            <systole.chaos.minutes>${minutes}</systole.chaos.minutes>
+            <systole.chaos.seed>${seed}</systole.chaos.seed>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -112,9 +112,9 @@
       </dependencies>
     </profile>
     <profile>
-      <id>torment</id>
+      <id>chaos</id>
       <properties>
-        <test>*TormentTest</test>
+        <test>*ChaosTest</test>
         <minutes>60</minutes>
       </properties>
     </profile>

@@ -48,7 +48,7 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
-      <artifactId>systole-rehearsal</artifactId>
+      <artifactId>systole-simulated</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -19,8 +19,8 @@
     <!-- Random documents begin at a fixed seed. -Prandom takes ten minutes, from a fresh one. -->
     <systole.random.seed/>
     <systole.random.minutes/>
-    <systole.walk.seed>1</systole.walk.seed>
-    <systole.walk.threads>1</systole.walk.threads>
+    <systole.simulation.seed>1</systole.simulation.seed>
+    <systole.simulation.threads>1</systole.simulation.threads>
     <!-- How long mixtures are compared with crm_simulate: not at all by default. -Pmixtures sets it (-Dminutes). -->
     <systole.mixtures.minutes/>
     <seed/>
@@ -36,7 +36,7 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
-      <artifactId>systole-rehearsal</artifactId>
+      <artifactId>systole-simulated</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -56,9 +56,9 @@
             <systole.random.documents>${systole.random.documents}</systole.random.documents>
             <systole.random.seed>${systole.random.seed}</systole.random.seed>
             <systole.random.minutes>${systole.random.minutes}</systole.random.minutes>
-            <systole.walk.transitions>${systole.walk.transitions}</systole.walk.transitions>
-            <systole.walk.seed>${systole.walk.seed}</systole.walk.seed>
-            <systole.walk.threads>${systole.walk.threads}</systole.walk.threads>
+            <systole.simulation.transitions>${systole.simulation.transitions}</systole.simulation.transitions>
+            <systole.simulation.seed>${systole.simulation.seed}</systole.simulation.seed>
+            <systole.simulation.threads>${systole.simulation.threads}</systole.simulation.threads>
             <systole.mixtures.minutes>${systole.mixtures.minutes}</systole.mixtures.minutes>
             <systole.mixtures.seed>${seed}</systole.mixtures.seed>
             <systole.mixtures.findings>${project.build.directory}/mixtures</systole.mixtures.findings>
@@ -81,11 +81,11 @@
       </properties>
     </profile>
     <profile>
-      <id>walk</id>
+      <id>simulation</id>
       <properties>
         <tests.compiler/>
         <tests.parallel>false</tests.parallel>
-        <systole.walk.transitions>1000000</systole.walk.transitions>
+        <systole.simulation.transitions>1000000</systole.simulation.transitions>
       </properties>
     </profile>
     <profile>

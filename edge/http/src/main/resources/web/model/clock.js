@@ -1,6 +1,6 @@
 /**
  * The cluster's time. It is known only when an event tells it; in between it is reckoned.
- * A rehearsed cluster may run many times faster than this browser's clock.
+ * A simulated cluster may run many times faster than this browser's clock.
  */
 export class Clock {
     constructor() {

@@ -3,7 +3,7 @@ import {changed} from './changed.js';
 
 /**
  * What the server has said about the cluster until now. Never changed: an event makes a new one.
- * `isElecting`: there was a DC, and the hosts have not chosen the next one yet. A rehearsed cluster has none.
+ * `isElecting`: there was a DC, and the hosts have not chosen the next one yet. A simulated cluster has none.
  *
  * @typedef {{
  *   index: string,

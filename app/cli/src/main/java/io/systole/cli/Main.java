@@ -14,7 +14,7 @@ import io.systole.cli.review.ReviewCommand;
 import io.systole.cli.scheduler.SchedulerCommand;
 import io.systole.cli.simulate.AuditCommand;
 import io.systole.cli.simulate.Simulate;
-import io.systole.control.text.PacemakerWords;
+import io.systole.control.text.CommandAliases;
 import io.systole.pacemaker.tools.Programs;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -79,10 +79,10 @@ public final class Main implements Runnable {
 
     private static String[] inOurWords(String... arguments) {
         if (arguments.length == 0) return arguments;
-        PacemakerWords.ours(arguments[0])
+        CommandAliases.ours(arguments[0])
                 .ifPresent(
-                        ours -> System.err.println(PacemakerWords.explanation(arguments[0], ours)));
-        return PacemakerWords.translated(List.of(arguments)).toArray(String[]::new);
+                        ours -> System.err.println(CommandAliases.explanation(arguments[0], ours)));
+        return CommandAliases.translated(List.of(arguments)).toArray(String[]::new);
     }
 
     @Override

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cli.command.PolicyWord;
+import io.systole.cli.command.PolicyConverter;
 import io.systole.model.Policy;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -108,7 +108,7 @@ class PromisedCommandsTest {
     }
 
     private static List<String> words(ArgSpec argument) {
-        if (argument.type() == Policy.class) return PolicyWord.KNOWN;
+        if (argument.type() == Policy.class) return PolicyConverter.KNOWN;
         if (!argument.type().isEnum()) return List.of();
         return Stream.of(argument.type().getEnumConstants())
                 .map(word -> word.toString().toLowerCase(Locale.ROOT))

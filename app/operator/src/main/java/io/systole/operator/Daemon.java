@@ -2,7 +2,7 @@ package io.systole.operator;
 
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.LossDelay;
-import io.systole.control.migration.CheckResult;
+import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
@@ -19,16 +19,16 @@ import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.journal.JournalReader;
 import io.systole.pacemaker.live.FailingTasks;
 import io.systole.pacemaker.live.LiveCluster;
-import io.systole.pacemaker.migration.CheckRunner;
-import io.systole.pacemaker.migration.DepartureReport;
 import io.systole.pacemaker.migration.LoadReporter;
 import io.systole.pacemaker.migration.LocalHypervisor;
-import io.systole.pacemaker.migration.ReportedChecks;
+import io.systole.pacemaker.migration.MigrationReporter;
+import io.systole.pacemaker.migration.PrecheckRunner;
+import io.systole.pacemaker.migration.ReportedPrechecks;
 import io.systole.pacemaker.tools.CorosyncTimeouts;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
-import io.systole.pacemaker.xen.DomainWatch;
+import io.systole.pacemaker.xen.XenDomainMonitor;
 import io.systole.pacemaker.xen.Xl;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -159,7 +159,8 @@ final class Daemon {
                         thisHost::name);
         Path state = HISTORY.resolveSibling("");
         var service =
-                new Service(served, settings, state, Service.SOCKET, Service.PAUSE, tasks, log);
+                new ApiService(
+                        served, settings, state, ApiService.SOCKET, ApiService.PAUSE, tasks, log);
         self = Optional.of(service.start(new Peers(tools)));
         // Now the others can be told how to ask this host.
         missed.look();
@@ -178,7 +179,7 @@ final class Daemon {
 
     private void superviseMigrations(LiveCluster cluster) throws InterruptedException {
         var report =
-                new DepartureReport(
+                new MigrationReporter(
                         thisHost.awaitName(),
                         tools,
                         LocalHypervisor.ofThisHost(),
@@ -196,7 +197,7 @@ final class Daemon {
 
     private void watchDomains(LiveCluster cluster) throws InterruptedException {
         var watch =
-                new DomainWatch(
+                new XenDomainMonitor(
                         Xl.ofThisHost(),
                         tools,
                         cluster::document,
@@ -221,7 +222,7 @@ final class Daemon {
                         log);
         start("facts", () -> reportFacts(cluster, facts));
         var checks =
-                new CheckRunner(
+                new PrecheckRunner(
                         thisHost.awaitName(),
                         tools,
                         LocalHypervisor.HELPER,
@@ -233,17 +234,17 @@ final class Daemon {
         repeat(
                 tasks.task("checks", "Migrations are checked again."),
                 "Migrations are not checked beforehand",
-                CheckRunner.PAUSE,
+                PrecheckRunner.PAUSE,
                 () -> {
                     if (cluster.problem().isEmpty()) checks.update();
                     else checks.forget();
                 });
     }
 
-    private CheckRunner.FurtherFindings keepDefinitions(LiveCluster cluster)
+    private PrecheckRunner.FurtherFindings keepDefinitions(LiveCluster cluster)
             throws InterruptedException {
         NodeName host = thisHost.awaitName();
-        var reports = new ReportedChecks(tools, clock);
+        var reports = new ReportedPrechecks(tools, clock);
         var follower =
                 new GuestFollower(
                         host,
@@ -283,14 +284,14 @@ final class Daemon {
                                 () -> {
                                     if (cluster.problem().isEmpty()) repairer.update();
                                 }));
-        return new CheckRunner.FurtherFindings() {
+        return new PrecheckRunner.FurtherFindings() {
             @Override
             public void refresh() {
                 follower.update();
             }
 
             @Override
-            public List<CheckResult> latest() {
+            public List<PrecheckResult> latest() {
                 return Stream.concat(follower.findings().stream(), repairer.findings().stream())
                         .toList();
             }

@@ -1,6 +1,6 @@
 package io.systole.operator;
 
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.report.TaskStatus;
 import io.systole.pacemaker.journal.Journal;
@@ -49,7 +49,7 @@ final class HistoryWriter {
         Instant now = clock.instant();
         if (now.isBefore(nextAttempt)) return;
         // Until it has joined the cluster, Pacemaker knows only an old copy, from disk.
-        boolean isOld = CibDocument.coordinator(update.document()).isEmpty();
+        boolean isOld = CibValues.coordinator(update.document()).isEmpty();
         try {
             if (journal == null) journal = new Journal(directory, kept);
             if (isOld) {

@@ -5,7 +5,7 @@ import io.systole.control.Cluster;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
-import io.systole.control.workflow.FollowUp;
+import io.systole.control.workflow.PendingChanges;
 import io.systole.model.Policy;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -34,7 +34,8 @@ record RequestDriver(
     /// @return why it was refused, if it was
     private Optional<String> takeStep() {
         Element document = cluster.document();
-        if (!isCoordinator.test(document) || !FollowUp.isAwaited(document)) return Optional.empty();
+        if (!isCoordinator.test(document) || !PendingChanges.isAwaited(document))
+            return Optional.empty();
         var view =
                 ClusterView.of(
                         new Snapshot(
@@ -42,6 +43,6 @@ record RequestDriver(
                                 clock.instant(),
                                 named -> named.orElse(Policy.PACEMAKER),
                                 cluster.reports()));
-        return FollowUp.due(view).flatMap(due -> cluster.change(document, due));
+        return PendingChanges.due(view).flatMap(due -> cluster.change(document, due));
     }
 }

@@ -1,7 +1,7 @@
 package io.systole.operator;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
@@ -18,7 +18,7 @@ final class ThisHost {
     }
 
     boolean isCoordinator(Element document) {
-        return CibDocument.coordinator(document)
+        return CibValues.coordinator(document)
                 .filter(coordinator ->
                         name().filter(it -> coordinator.isSame(it.value())).isPresent())
                 .isPresent();

@@ -6,15 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.edit.CibDocument;
-import io.systole.control.edit.Migration;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.MigrationRule;
 import io.systole.control.edit.ResourceSettings;
-import io.systole.control.workflow.FollowUp;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.MaintenanceRun.State;
+import io.systole.control.workflow.PendingChanges;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.live.FailingTasks;
-import io.systole.rehearsal.RehearsedCluster;
+import io.systole.simulated.SimulatedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,11 +29,10 @@ import org.junit.jupiter.api.Test;
 
 /// A daemon on each host of a rehearsed cluster.
 class RequestDriverTest {
-    private final RehearsedCluster cluster =
-            new RehearsedCluster(founding(), RehearsedCluster.Setup.usual(1));
+    private final SimulatedCluster cluster =
+            new SimulatedCluster(founding(), SimulatedCluster.Setup.usual(1));
     private final List<String> log = new ArrayList<>();
-    private final List<NodeName> hosts =
-            List.copyOf(CibDocument.hosts(cluster.document()).keySet());
+    private final List<NodeName> hosts = List.copyOf(CibValues.hosts(cluster.document()).keySet());
     private final List<RequestDriver> drivers = hosts.stream().map(this::driver).toList();
 
     private RequestDriver driver(NodeName host) {
@@ -81,7 +80,7 @@ class RequestDriverTest {
         }
         settle();
         for (NodeName host : hosts) assertEquals(State.DONE, state(host));
-        assertFalse(FollowUp.isAwaited(cluster.document()), "nothing is left behind");
+        assertFalse(PendingChanges.isAwaited(cluster.document()), "nothing is left behind");
         assertTrue(log.isEmpty(), log::toString);
     }
 
@@ -91,15 +90,15 @@ class RequestDriverTest {
         cluster.powerOn();
         settle();
         NodeName first = hosts.getFirst();
-        change(it -> Migration.begin(it, "domU2", first, cluster.now()));
+        change(it -> MigrationRule.begin(it, "domU2", first, cluster.now()));
         change(it -> ResourceSettings.with(it, "domU2", "resource-stickiness", "500"));
         cluster.runTo(cluster.now().plus(Duration.ofHours(3)));
         change(it ->
-                ResourceSettings.with(Migration.end(it, "domU2"), "domU1", "balance", "false"));
+                ResourceSettings.with(MigrationRule.end(it, "domU2"), "domU1", "balance", "false"));
         List.of("domU1", "domU2").forEach(it -> cluster.load().set(it, 7));
         var onDc = new Balancer(cluster, _ -> true, cluster::now, log::add);
         onDc.step();
-        change(it -> CibDocument.withOption(it, "balance", "auto"));
+        change(it -> CibValues.withOption(it, "balance", "auto"));
         new Balancer(cluster, _ -> false, cluster::now, log::add).step();
         assertEquals(List.of(), log);
         onDc.step();

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.history.Entry;
-import io.systole.control.history.PastDocuments;
+import io.systole.control.history.JournalEntry;
+import io.systole.control.history.PastCibs;
 import io.systole.http.ServedCluster;
 import io.systole.model.Policy;
 import io.systole.operator.certificate.TestCertificates;
@@ -20,7 +20,7 @@ import io.systole.operator.settings.Settings;
 import io.systole.pacemaker.live.FailingTasks;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs.Result;
-import io.systole.rehearsal.RehearsedCluster;
+import io.systole.simulated.SimulatedCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -62,22 +62,22 @@ class ServiceTest {
                                 "");
                     }));
 
-    private static final class NoPast implements PastDocuments {
+    private static final class NoPast implements PastCibs {
         @Override
-        public Optional<Entry> at(Instant moment) {
+        public Optional<JournalEntry> at(Instant moment) {
             return Optional.empty();
         }
 
         @Override
-        public void between(Instant from, Instant until, Consumer<Entry> reader) {}
+        public void between(Instant from, Instant until, Consumer<JournalEntry> reader) {}
     }
 
-    private Service service(InetSocketAddress address) {
+    private ApiService service(InetSocketAddress address) {
         var cluster =
-                new RehearsedCluster(
+                new SimulatedCluster(
                         Element.of("cib").adding(Element.of("configuration")),
-                        RehearsedCluster.Setup.usual(1));
-        return new Service(
+                        SimulatedCluster.Setup.usual(1));
+        return new ApiService(
                 new ServedCluster(
                         cluster,
                         cluster::now,

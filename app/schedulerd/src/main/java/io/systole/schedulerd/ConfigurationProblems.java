@@ -1,11 +1,11 @@
 package io.systole.schedulerd;
 
 import io.systole.cib.Problem;
-import io.systole.cib.check.DocumentChecks;
 import io.systole.cib.document.Element;
+import io.systole.cib.validation.CibValidator;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.edit.CibDocument;
-import io.systole.pacemaker.archive.Series;
+import io.systole.control.edit.CibValues;
+import io.systole.pacemaker.archive.InputSeries;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -18,18 +18,18 @@ final class ConfigurationProblems {
     private final PacemakerLog log;
     private List<String> version = List.of();
     private List<String> logged = List.of();
-    private Series series = Series.INPUT;
+    private InputSeries series = InputSeries.INPUT;
 
     ConfigurationProblems(PacemakerLog log) {
         this.log = log;
     }
 
     static List<Problem> of(Element document) {
-        return DocumentChecks.check(CibDocument.withStatus(document, Element.of("status")), NAME);
+        return CibValidator.check(CibValues.withStatus(document, Element.of("status")), NAME);
     }
 
     /// Among which inputs the document is saved for its configuration's sake.
-    Series check(Element document) {
+    InputSeries check(Element document) {
         var now =
                 Stream.of("admin_epoch", "epoch", "crm_feature_set", "validate-with")
                         .map(name -> document.attribute(name, ""))
@@ -49,7 +49,9 @@ final class ConfigurationProblems {
                         .toList();
         for (String line : lines) if (!logged.contains(line)) log.warning(line);
         logged = lines;
-        series = worst.map(it -> it.isError() ? Series.ERROR : Series.WARNING).orElse(Series.INPUT);
+        series =
+                worst.map(it -> it.isError() ? InputSeries.ERROR : InputSeries.WARNING)
+                        .orElse(InputSeries.INPUT);
         return series;
     }
 }

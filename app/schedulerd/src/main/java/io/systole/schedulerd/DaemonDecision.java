@@ -1,8 +1,8 @@
 package io.systole.schedulerd;
 
 import io.systole.control.report.SchedulerNotice;
-import io.systole.pacemaker.archive.Series;
-import io.systole.scheduler.observe.AlarmState;
+import io.systole.pacemaker.archive.InputSeries;
+import io.systole.scheduler.observe.UnconfirmedFailureState;
 import io.systole.scheduler.outage.HeldResource;
 import java.time.Instant;
 import java.util.List;
@@ -22,14 +22,14 @@ record DaemonDecision(
         int transition,
         String graph,
         Instant at,
-        Series series,
+        InputSeries series,
         int kept,
         List<String> summary,
         Optional<AtRest> atRest,
         Optional<SchedulerNotice> notice,
         Optional<Instant> askAgain) {
     /// @param stays what stays where it should have left
-    record AtRest(List<HeldResource> stays, List<AlarmState> alarms) {
+    record AtRest(List<HeldResource> stays, List<UnconfirmedFailureState> alarms) {
         static final AtRest NOTHING = new AtRest(List.of(), List.of());
     }
 

@@ -1,7 +1,7 @@
 package io.systole.schedulerd;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.model.PacemakerVersion;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +26,7 @@ final class ErasedAttributes {
     /// A host that is worth waiting for now.
     Optional<String> awaited(Element document, Instant now) {
         boolean isConclusive =
-                CibDocument.option(document, "dc-version")
+                CibValues.option(document, "dc-version")
                         .flatMap(PacemakerVersion::parse)
                         .filter(PacemakerVersion::recordsFeatureSetOfEachHost)
                         .isPresent();

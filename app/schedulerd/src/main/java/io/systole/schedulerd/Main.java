@@ -1,6 +1,6 @@
 package io.systole.schedulerd;
 
-import io.systole.pacemaker.handover.Announcement;
+import io.systole.pacemaker.handover.SchedulerAnnouncer;
 import io.systole.pacemaker.libqb.Syslog;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
@@ -41,7 +41,8 @@ public final class Main {
         var daemon = new SchedulerDaemon(settings, log, InstantSource.system());
         Thread serving = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(daemon, serving)));
-        Announcement.begin(new PacemakerTools(Programs.ofThisHost()), version(), log::warning);
+        SchedulerAnnouncer.begin(
+                new PacemakerTools(Programs.ofThisHost()), version(), log::warning);
         daemon.run();
     }
 

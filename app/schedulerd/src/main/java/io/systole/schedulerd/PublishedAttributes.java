@@ -1,10 +1,10 @@
 package io.systole.schedulerd;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.report.SchedulerNotice;
 import io.systole.pacemaker.tools.NodeAttributes;
-import io.systole.scheduler.observe.AlarmState;
+import io.systole.scheduler.observe.UnconfirmedFailureState;
 import io.systole.scheduler.outage.HeldResource;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ record PublishedAttributes(NodeAttributes attributes) {
         for (HeldResource stay : rest.stays())
             wanted.put(new Place(stay.node().value(), PREFIX + stay.resource()), stay.describe());
         notice.ifPresent(it ->
-                CibDocument.coordinator(document)
+                CibValues.coordinator(document)
                         .ifPresent(dc ->
                                 wanted.put(
                                         new Place(dc.value(), it.kind().attribute()),
@@ -49,9 +49,9 @@ record PublishedAttributes(NodeAttributes attributes) {
     }
 
     /// Pacemaker has counted a false alarm beside real failures, and can't be told to forget only one.
-    private void correctFailCounts(List<AlarmState> alarms) {
-        for (AlarmState alarm : alarms)
-            if (alarm instanceof AlarmState.Refuted refuted)
+    private void correctFailCounts(List<UnconfirmedFailureState> alarms) {
+        for (UnconfirmedFailureState alarm : alarms)
+            if (alarm instanceof UnconfirmedFailureState.Refuted refuted)
                 refuted.failCounts()
                         .forEach((name, count) ->
                                 attributes.set(alarm.node().value(), name, count.toString()));

@@ -1,7 +1,7 @@
 package io.systole.schedulerd;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.model.Interval;
 import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.pacemaker.tools.PacemakerTools;
@@ -37,13 +37,13 @@ final class RecheckTimer {
     void set(Element document, Instant when) {
         cancel();
         boolean isOff =
-                CibDocument.option(document, "cluster-recheck-interval")
+                CibValues.option(document, "cluster-recheck-interval")
                         .flatMap(Interval::parse)
                         .filter(interval -> !interval.isRecurring())
                         .isPresent();
         if (isOff)
             waiting =
-                    CibDocument.coordinator(document)
+                    CibValues.coordinator(document)
                             .map(dc ->
                                     Thread.ofPlatform()
                                             .daemon()

@@ -36,8 +36,8 @@ final class SchedulerDaemon {
 
     private final PacemakerLog log;
     private final Watchdog watchdog;
-    private final Decider decider;
-    private final Records records;
+    private final RequestHandler decider;
+    private final DecisionLog records;
     private final PublishedAttributes published;
     private final IpcServer server;
     private final Map<IpcConnection, MessageReader> readers = new WeakHashMap<>();
@@ -62,16 +62,17 @@ final class SchedulerDaemon {
             SchedulerSettings settings,
             PacemakerLog log,
             InstantSource clock,
-            Decider.Scheduling scheduling,
+            RequestHandler.Scheduling scheduling,
             NodeAttributes attributes,
             PacemakerTools tools) {
         this.log = log;
         this.watchdog = new Watchdog(settings.stallLimit(), this::endAtOnce);
         this.decider =
-                new Decider(settings, clock, log, scheduling, tools.installedVersion(), attributes);
+                new RequestHandler(
+                        settings, clock, log, scheduling, tools.installedVersion(), attributes);
         this.warmUp = new WarmUp(settings.warmUps(), decider::rehearse, log);
         this.recheck = new RecheckTimer(tools, attributes, clock);
-        this.records = new Records(new InputArchive(settings.inputs()), log);
+        this.records = new DecisionLog(new InputArchive(settings.inputs()), log);
         this.published = new PublishedAttributes(attributes);
         this.server =
                 new IpcServer(

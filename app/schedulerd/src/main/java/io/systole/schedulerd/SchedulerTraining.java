@@ -1,7 +1,7 @@
 package io.systole.schedulerd;
 
 import io.systole.pacemaker.libqb.IpcClient;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.pacemaker.wire.MessageWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ public final class SchedulerTraining {
     /// The first request is compressed, as those of a large cluster are.
     private static void ask(IpcClient client, int number) {
         MessageWriter.request(
-                        Layout.UNTIL_3_0_0,
+                        HeaderLayout.UNTIL_3_0_0,
                         1,
                         WarmUp.request(number),
                         number == 0 ? 0 : BUFFER_SIZE)

@@ -2,7 +2,7 @@ package io.systole.schedulerd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageText;
 import io.systole.pacemaker.wire.SchedulerReply;
@@ -38,7 +38,7 @@ final class WarmUp {
             byte[] text = request(--remaining).getBytes(UTF_8);
             var reading =
                     SchedulerRequest.read(
-                            new Message(0, Layout.UNTIL_3_0_0, 0, MessageText.plain(text)));
+                            new Message(0, HeaderLayout.UNTIL_3_0_0, 0, MessageText.plain(text)));
             if (!(reading instanceof SchedulerRequest.Reading.Asked(var request)))
                 throw new IllegalStateException("the example is no question: " + reading);
             var _ = new SchedulerReply(request, planning.apply(request), "").toXml();

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.model.Limits;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.scheduler.LiveScheduler;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,11 +34,11 @@ class AnyPacemakerTest extends RunningDaemon {
 
     @ParameterizedTest
     @EnumSource
-    void requestsAreTakenDuringACalculationAndOnlyTheNewestIsAnswered(Layout layout)
+    void requestsAreTakenDuringACalculationAndOnlyTheNewestIsAnswered(HeaderLayout layout)
             throws Exception {
         var begun = new Semaphore(0);
         var mayEnd = new Semaphore(0);
-        Decider.Scheduling slow =
+        RequestHandler.Scheduling slow =
                 (cib, now, policy, transition, version) -> {
                     begun.release();
                     mayEnd.acquireUninterruptibly();
@@ -75,8 +75,8 @@ class AnyPacemakerTest extends RunningDaemon {
     @Test
     void theInstalledReleaseCountsWhateverTheDocumentNames() throws Exception {
         var document =
-                CibDocument.withOption(
-                        CibDocument.withOption(drained("pacemaker"), "dc-version", "3.0.2"),
+                CibValues.withOption(
+                        CibValues.withOption(drained("pacemaker"), "dc-version", "3.0.2"),
                         "fencing-timeout",
                         "77s");
         try (var controller = start()) {
@@ -128,7 +128,7 @@ class AnyPacemakerTest extends RunningDaemon {
         states.add("S_TRANSITION_ENGINE");
         try (var controller = start()) {
             controller.ask(
-                    CibDocument.withOption(drained("continuity"), "cluster-recheck-interval", "0"));
+                    CibValues.withOption(drained("continuity"), "cluster-recheck-interval", "0"));
             assertTrue(
                     String.valueOf(attributes.poll(30, TimeUnit.SECONDS))
                             .contains("systole-recheck="));
@@ -138,7 +138,7 @@ class AnyPacemakerTest extends RunningDaemon {
 
     @Test
     void inputsAreSavedByTheWorstProblemOfTheirConfiguration() throws Exception {
-        var warned = CibDocument.withOption(founding("pacemaker"), "batch-limit", "many");
+        var warned = CibValues.withOption(founding("pacemaker"), "batch-limit", "many");
         var wrong =
                 founding(
                         "pacemaker",

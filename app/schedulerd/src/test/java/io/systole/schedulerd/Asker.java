@@ -7,7 +7,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.pacemaker.libqb.IpcClient;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.pacemaker.wire.MalformedMessageException;
 import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageReader;
@@ -22,10 +22,10 @@ final class Asker implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final IpcClient client;
-    private final Layout layout;
+    private final HeaderLayout layout;
     private int number;
 
-    Asker(String service, Layout layout) {
+    Asker(String service, HeaderLayout layout) {
         this.client = new IpcClient(service, BUFFER);
         this.layout = layout;
     }
@@ -42,7 +42,7 @@ final class Asker implements AutoCloseable {
         String request =
                 "<q t=\"crmd\" subt=\"request\" crm_task=\"pe_calc\" crm_sys_to=\"pengine\" crm_sys_from=\"crmd\" reference=\"r%d\" version=\"3.16.1\"><crm_xml>%s</crm_xml></q>"
                         .formatted(number, CibWriter.write(document));
-        int buffer = layout == Layout.UNTIL_3_0_0 ? Integer.MAX_VALUE : BUFFER;
+        int buffer = layout == HeaderLayout.UNTIL_3_0_0 ? Integer.MAX_VALUE : BUFFER;
         send(request, buffer);
     }
 

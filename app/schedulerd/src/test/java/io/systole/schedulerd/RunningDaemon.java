@@ -8,7 +8,7 @@ import io.systole.pacemaker.libqb.IpcServer.Transport;
 import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.scheduler.LiveScheduler;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -56,7 +56,7 @@ abstract class RunningDaemon {
         if (serving.isPresent()) assertTrue(serving.get().join(PATIENCE), "it ends when asked to");
     }
 
-    Asker start(Layout layout, Decider.Scheduling scheduling, Duration limit) {
+    Asker start(HeaderLayout layout, RequestHandler.Scheduling scheduling, Duration limit) {
         String service = "systole-test-" + ProcessHandle.current().pid() + "-" + System.nanoTime();
         var settings =
                 new SchedulerSettings(
@@ -109,7 +109,7 @@ abstract class RunningDaemon {
 
     Asker start() throws IOException {
         Files.createDirectories(directory.resolve("inputs"));
-        return start(Layout.UNTIL_3_0_0, LiveScheduler::decide, PATIENCE);
+        return start(HeaderLayout.UNTIL_3_0_0, LiveScheduler::decide, PATIENCE);
     }
 
     static Element founding(String policy, String... replacements) throws IOException {

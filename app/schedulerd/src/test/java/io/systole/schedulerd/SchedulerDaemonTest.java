@@ -11,9 +11,9 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
 import io.systole.model.NodeName;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.scheduler.LiveScheduler;
-import io.systole.scheduler.check.Breach;
+import io.systole.scheduler.verification.PlanViolation;
 import java.io.BufferedInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SchedulerDaemonTest extends RunningDaemon {
     @ParameterizedTest
     @EnumSource
-    void theControllerIsAnsweredInItsOwnLayout(Layout layout) throws Exception {
+    void theControllerIsAnsweredInItsOwnLayout(HeaderLayout layout) throws Exception {
         Files.createDirectories(directory.resolve("inputs"));
         try (var controller = start(layout, LiveScheduler::decide, PATIENCE)) {
             Element answer = controller.ask(drained("pacemaker"));
@@ -73,7 +73,7 @@ class SchedulerDaemonTest extends RunningDaemon {
 
     @Test
     void withoutRoomForSavedDocumentsDecidingContinues() throws Exception {
-        try (var controller = start(Layout.UNTIL_3_0_0, LiveScheduler::decide, PATIENCE)) {
+        try (var controller = start(HeaderLayout.UNTIL_3_0_0, LiveScheduler::decide, PATIENCE)) {
             for (int i = 0; i < 3; i++)
                 assertTrue(
                         operations(controller.ask(drained("pacemaker")))
@@ -133,11 +133,11 @@ class SchedulerDaemonTest extends RunningDaemon {
     @Test
     void underContinuityNothingIsDoneAtFirstWhereTheSchedulerFails() throws Exception {
         stockSchedulerSays("<transition_graph transition_id=\"0\" by=\"stock\"/>");
-        Decider.Scheduling broken =
+        RequestHandler.Scheduling broken =
                 (_, _, _, _, _) -> {
                     throw new IllegalStateException("a defect");
                 };
-        try (var controller = start(Layout.UNTIL_3_0_0, broken, PATIENCE)) {
+        try (var controller = start(HeaderLayout.UNTIL_3_0_0, broken, PATIENCE)) {
             for (int i = 0; i < 3; i++) {
                 Element graph = graph(controller.ask(drained("continuity")));
                 assertTrue(graph.attribute("recheck-by").isPresent(), "it is tried again");
@@ -153,7 +153,7 @@ class SchedulerDaemonTest extends RunningDaemon {
     void whatTakesTooLongIsDecidedByPacemakersOwnScheduler() throws Exception {
         stockSchedulerSays("<transition_graph transition_id=\"0\" by=\"stock\"/>");
         var over = new CountDownLatch(1);
-        Decider.Scheduling endless =
+        RequestHandler.Scheduling endless =
                 (cib, now, policy, transition, version) -> {
                     try {
                         over.await();
@@ -162,7 +162,7 @@ class SchedulerDaemonTest extends RunningDaemon {
                     }
                     return LiveScheduler.decide(cib, now, policy, transition, version);
                 };
-        try (var controller = start(Layout.UNTIL_3_0_0, endless, Duration.ofMillis(50))) {
+        try (var controller = start(HeaderLayout.UNTIL_3_0_0, endless, Duration.ofMillis(50))) {
             for (int i = 0; i < 2; i++)
                 assertEquals(
                         "stock", graph(controller.ask(drained("continuity"))).attribute("by", ""));
@@ -203,14 +203,14 @@ class SchedulerDaemonTest extends RunningDaemon {
     @Test
     void stepsThatThePlanCheckLeavesOutAreLoggedOnceAndToldToAllHosts() throws Exception {
         Cib atRest = CibReader.understand(founding("continuity"));
-        Decider.Scheduling harmful =
+        RequestHandler.Scheduling harmful =
                 (cib, now, policy, transition, version) -> {
                     var planned = LiveScheduler.decide(cib, now, policy, transition, version);
                     var breaches =
                             planned.graph().steps().stream()
                                     .filter(step -> step.key().equals("domU1_stop_0"))
-                                    .<Breach>map(stop ->
-                                            new Breach.TakenAway(
+                                    .<PlanViolation>map(stop ->
+                                            new PlanViolation.TakenAway(
                                                     stop, "domU2", new NodeName("xen2"), "order"))
                                     .toList();
                     return new LiveScheduler.Decision(
@@ -219,7 +219,7 @@ class SchedulerDaemonTest extends RunningDaemon {
                             breaches,
                             List.of());
                 };
-        try (var controller = start(Layout.UNTIL_3_0_0, harmful, PATIENCE)) {
+        try (var controller = start(HeaderLayout.UNTIL_3_0_0, harmful, PATIENCE)) {
             for (int i = 0; i < 3; i++) controller.ask(drained("continuity"));
         }
         end();

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.systole.cib.check.DocumentChecks;
+import io.systole.cib.validation.CibValidator;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.ReadResult;
@@ -42,7 +42,7 @@ class CorpusTest {
     void everyDocumentIsReadCheckedAndWrittenAsItWas(String suite) throws IOException {
         for (Path file : documents(suite)) {
             var cib = read(file);
-            DocumentChecks.check(cib, file.getFileName().toString());
+            CibValidator.check(cib, file.getFileName().toString());
             String written = CibWriter.write(cib.root());
             var again =
                     assertInstanceOf(

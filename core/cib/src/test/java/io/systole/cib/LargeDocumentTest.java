@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cib.check.DocumentChecks;
+import io.systole.cib.validation.CibValidator;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import java.io.Reader;
@@ -65,6 +65,6 @@ class LargeDocumentTest {
         var read = assertInstanceOf(ReadResult.Read.class, CibReader.read(text, "large.xml"));
         assertTrue(text.length > 50_000_000, () -> "only " + text.length + " characters");
         assertEquals(100_000, read.cib().configuration().resources().size());
-        assertEquals(0, DocumentChecks.check(read.cib(), "large.xml").size());
+        assertEquals(0, CibValidator.check(read.cib(), "large.xml").size());
     }
 }

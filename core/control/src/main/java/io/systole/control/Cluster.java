@@ -5,13 +5,13 @@ import io.systole.cib.status.FailedCheck;
 import io.systole.control.definition.DomainHosts;
 import io.systole.control.quorum.Votes;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.DomainTrouble;
 import io.systole.control.report.FenceAction;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
-import io.systole.control.report.RunCommand;
+import io.systole.control.report.RunCommandState;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.view.FenceDevices;
 import io.systole.control.workflow.ServiceCheck;
@@ -76,15 +76,15 @@ public interface Cluster {
     }
 
     /// The results of the hosts' latest checks, which may be minutes old.
-    default HostChecks checks() {
-        return HostChecks.NONE;
+    default HostPrechecks checks() {
+        return HostPrechecks.NONE;
     }
 
     /// Has the hosts check again, and waits up to five seconds for them.
     default void repeatChecks() throws InterruptedException {}
 
-    default RunCommand runCommand() {
-        return RunCommand.UNKNOWN;
+    default RunCommandState runCommand() {
+        return RunCommandState.UNKNOWN;
     }
 
     /// Takes, renews or gives up the lease of the command of a maintenance run.
@@ -137,7 +137,7 @@ public interface Cluster {
     }
 
     /// What failed migrations have left in the hypervisors, as far as the hosts report it. It may be asked often.
-    default List<DomainTrouble> domainTroubles() {
+    default List<LeftoverDomain> domainTroubles() {
         return List.of();
     }
 

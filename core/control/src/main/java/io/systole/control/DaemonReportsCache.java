@@ -1,13 +1,13 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.quorum.Votes;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.Reported;
-import io.systole.control.report.RunCommand;
+import io.systole.control.report.RunCommandState;
 import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.workflow.RunTerms;
+import io.systole.control.workflow.RunOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,22 +26,22 @@ public final class DaemonReportsCache {
     private record Circumstances(
             List<List<Boolean>> membership, boolean isWaiting, boolean hasCommand) {
         static Circumstances of(Element document) {
-            var hosts = CibDocument.clusterNodes(document).keySet();
+            var hosts = CibValues.clusterNodes(document).keySet();
             return new Circumstances(
                     hosts.stream()
                             .map(host ->
                                     List.of(
-                                            CibDocument.isMember(document, host),
-                                            CibDocument.hasJoined(document, host),
-                                            CibDocument.hasLeft(document, host)))
+                                            CibValues.isMember(document, host),
+                                            CibValues.hasJoined(document, host),
+                                            CibValues.hasLeft(document, host)))
                             .toList(),
                     hosts.stream()
                             .anyMatch(host ->
-                                    (!CibDocument.isOnline(document, host)
-                                                    && !CibDocument.hasLeft(document, host))
+                                    (!CibValues.isOnline(document, host)
+                                                    && !CibValues.hasLeft(document, host))
                                             || MaintenanceRun.formerBoot(document, host)
                                                     .isPresent()),
-                    RunTerms.of(document).hasCommand());
+                    RunOptions.of(document).hasCommand());
         }
     }
 
@@ -77,7 +77,7 @@ public final class DaemonReportsCache {
                                 : reports.fenceHistory(),
                         cluster.checks(),
                         cluster.failures(),
-                        circumstances.hasCommand ? cluster.runCommand() : RunCommand.UNKNOWN);
+                        circumstances.hasCommand ? cluster.runCommand() : RunCommandState.UNKNOWN);
         if (!latest.equals(reports)) reports = latest;
         asked = now;
         // The fencer may record a fencing only after the document has shown it.

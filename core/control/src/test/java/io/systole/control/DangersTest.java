@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.control.checkup.Dangers;
-import io.systole.control.checkup.Finding;
+import io.systole.control.diagnosis.ClusterStateDiagnostic;
+import io.systole.control.diagnosis.Finding;
 import io.systole.control.view.Snapshot;
 import io.systole.model.Policy;
 import java.time.Instant;
@@ -63,7 +63,7 @@ class DangersTest {
 
     private static List<Finding> dangers(String options, String resources) {
         var cib = ((ReadResult.Read) CibReader.read(document(options, resources), "cib.xml")).cib();
-        return Dangers.of(
+        return ClusterStateDiagnostic.of(
                 Snapshot.ofSaved(cib, Instant.parse("2026-07-01T08:00:00Z"), Policy.CONTINUITY));
     }
 

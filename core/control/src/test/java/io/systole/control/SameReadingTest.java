@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.checkup.Checkup;
-import io.systole.control.checkup.Examined;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.diagnosis.ClusterDiagnosis;
+import io.systole.control.diagnosis.DiagnosisContext;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.LocationRule;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEvents;
@@ -46,8 +46,7 @@ class SameReadingTest {
                                         .adding(LocationRule.until("end", NOW.minusSeconds(60))))
                         .adding(Element.pair("pair", name, value));
         return snapshot(
-                CibDocument.changingSection(
-                        Documents.settled(), "crm_config", it -> it.adding(set)));
+                CibValues.changingSection(Documents.settled(), "crm_config", it -> it.adding(set)));
     }
 
     @Test
@@ -67,8 +66,8 @@ class SameReadingTest {
     @Test
     void noFencingIsAwaitedIfItIsDisabledUnderItsNewName() {
         Element before =
-                CibDocument.withOption(
-                        CibDocument.changingSection(
+                CibValues.withOption(
+                        CibValues.changingSection(
                                 Documents.settled(),
                                 "crm_config",
                                 it -> it.withChildren(List.of())),
@@ -113,8 +112,8 @@ class SameReadingTest {
         var snapshot = withExpired("maintenance-mode", "true");
 
         var findings =
-                Checkup.of(
-                        new Examined(
+                ClusterDiagnosis.of(
+                        new DiagnosisContext(
                                 snapshot,
                                 status(snapshot),
                                 List.of(),

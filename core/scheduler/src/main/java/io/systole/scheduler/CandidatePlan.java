@@ -1,7 +1,6 @@
 package io.systole.scheduler;
 
 import io.systole.model.Behavior;
-import io.systole.scheduler.check.PlanCheck;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.hold.PostponedRecoveries;
 import io.systole.scheduler.outage.ImpactAnalysis;
@@ -9,6 +8,7 @@ import io.systole.scheduler.outage.PlanCost;
 import io.systole.scheduler.outage.PlanFaults;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.recovery.UrgentActions;
+import io.systole.scheduler.verification.PlanVerifier;
 import java.util.LinkedHashSet;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ final class CandidatePlan {
     private PlanFaults faults() {
         var situation = analysis.situation();
         var graph = GraphWriter.write(possible().plan(), situation, analysis.assignment());
-        var breaches = PlanCheck.breaches(situation, analysis.constraints().all(), graph);
+        var breaches = PlanVerifier.breaches(situation, analysis.constraints().all(), graph);
         return PlanFaults.of(possible(), breaches.size(), analysis.stuckActions().size());
     }
 }

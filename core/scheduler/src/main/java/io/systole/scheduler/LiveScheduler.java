@@ -3,9 +3,9 @@ package io.systole.scheduler;
 import io.systole.cib.Cib;
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
-import io.systole.scheduler.check.Breach;
-import io.systole.scheduler.check.CheckedGraph;
 import io.systole.scheduler.graph.ControllerGraph;
+import io.systole.scheduler.verification.PlanViolation;
+import io.systole.scheduler.verification.VerifiedGraph;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
 import java.util.List;
@@ -21,18 +21,18 @@ public final class LiveScheduler {
     public record Decision(
             Schedule schedule,
             TransitionGraph graph,
-            List<Breach> prevented,
-            List<Breach> accepted) {}
+            List<PlanViolation> prevented,
+            List<PlanViolation> accepted) {}
 
     /// @param transition the number of the transition, a new one for each decision
     /// @param featureSet the version of the controller
     public static Decision decide(
             Cib cib, Instant now, Policy policy, int transition, String featureSet) {
         Schedule schedule = Scheduler.scheduleLive(cib, now, policy);
-        CheckedGraph checked =
+        VerifiedGraph checked =
                 policy.has(Behavior.CHECK_PLAN)
                         ? schedule.checkedGraph()
-                        : new CheckedGraph(schedule.graph(), List.of(), List.of());
+                        : new VerifiedGraph(schedule.graph(), List.of(), List.of());
         TransitionGraph graph =
                 policy.has(Behavior.CHECK_PLAN)
                         ? ControllerGraph.withFencingFirst(

@@ -5,12 +5,9 @@ import io.systole.model.Behavior;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-import io.systole.scheduler.check.Breach;
-import io.systole.scheduler.check.CheckedGraph;
-import io.systole.scheduler.check.PlanCheck;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.explain.Explanation;
-import io.systole.scheduler.graph.GraphPictureWriter;
+import io.systole.scheduler.graph.GraphDiagramWriter;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ServiceWait;
@@ -27,7 +24,10 @@ import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.recovery.AwaitedServices;
 import io.systole.scheduler.situation.Situation;
-import io.systole.transition.GraphPicture;
+import io.systole.scheduler.verification.PlanVerifier;
+import io.systole.scheduler.verification.PlanViolation;
+import io.systole.scheduler.verification.VerifiedGraph;
+import io.systole.transition.GraphDiagram;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
 import java.util.List;
@@ -106,8 +106,8 @@ public final class Schedule {
     }
 
     /// The harm that the graph may do. Under `continuity` there is none, unless the planner has a fault.
-    public List<Breach> breaches() {
-        return PlanCheck.breaches(situation, constraints, graph());
+    public List<PlanViolation> breaches() {
+        return PlanVerifier.breaches(situation, constraints, graph());
     }
 
     /// Present if planning has ended at its limit of rounds, with interruptions or unready targets still unresolved.
@@ -120,13 +120,13 @@ public final class Schedule {
     }
 
     /// The graph without the steps that wait for a service, and without those that may do harm.
-    CheckedGraph checkedGraph() {
+    VerifiedGraph checkedGraph() {
         Set<PlannedAction> waiting = services().actions();
         var due =
                 waiting.isEmpty()
                         ? graph()
                         : GraphWriter.write(plan.without(waiting), situation, assignment());
-        var checked = CheckedGraph.of(situation, constraints, due);
+        var checked = VerifiedGraph.of(situation, constraints, due);
         if (checked.prevented().isEmpty()) return checked;
         // An optional order must not take a step out together with the one that it waits for.
         var plain =
@@ -134,7 +134,7 @@ public final class Schedule {
                         analysis.plan().without(postponedBoots).without(waiting),
                         situation,
                         assignment());
-        return CheckedGraph.of(situation, constraints, plain);
+        return VerifiedGraph.of(situation, constraints, plain);
     }
 
     private AwaitedServices services() {
@@ -169,8 +169,8 @@ public final class Schedule {
     }
 
     /// The graph as a diagram, with the actions that were left out of it.
-    public GraphPicture picture() {
-        return GraphPictureWriter.draw(plan, graph(), situation, analysis.assignment());
+    public GraphDiagram picture() {
+        return GraphDiagramWriter.draw(plan, graph(), situation, analysis.assignment());
     }
 
     /// The status it starts from, the changes in words, scores and reasons.

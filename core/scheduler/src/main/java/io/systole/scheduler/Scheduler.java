@@ -13,7 +13,7 @@ import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.fencing.FencingPlanner;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.inventory.Inventory;
-import io.systole.scheduler.migration.ChangeChecks;
+import io.systole.scheduler.migration.ChangeMonitorPlanner;
 import io.systole.scheduler.migration.MigrationHistoryCleanup;
 import io.systole.scheduler.migration.MigrationTimeout;
 import io.systole.scheduler.observe.Observation;
@@ -42,7 +42,7 @@ import io.systole.scheduler.preference.Preferences;
 import io.systole.scheduler.probe.Discovery;
 import io.systole.scheduler.probe.Probes;
 import io.systole.scheduler.recovery.AwaitedServices;
-import io.systole.scheduler.recurring.SecondOpinions;
+import io.systole.scheduler.recurring.MonitorRetries;
 import io.systole.scheduler.remote.RemoteNodeOrders;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.status.InterpretedStatus;
@@ -155,10 +155,10 @@ public final class Scheduler {
 
         PlanSettler.settle(planning);
         SummaryNodes.fillIn(planning);
-        SecondOpinions.plan(planning);
+        MonitorRetries.plan(planning);
         var chosen = ActionSelection.choose(planning);
         MigrationTimeout.setOnCleanUps(chosen, inventory.policy());
-        ChangeChecks.mark(chosen, planning.situation(), planning.drift());
+        ChangeMonitorPlanner.mark(chosen, planning.situation(), planning.drift());
         if (inventory.policy().has(Behavior.AWAIT_SERVICE_IN_BACKGROUND))
             AwaitedServices.markStarts(chosen);
         if (inventory.policy().has(Behavior.MIGRATE_BY_PRIORITY))

@@ -14,14 +14,14 @@ import java.util.function.Supplier;
 
 /// Applies modifications to the simulated document.
 final class Injection {
-    private final SimulatedDocument document;
+    private final SimulatedCib document;
     private final Supplier<Observation> before;
     private final Instant now;
     private final List<String> lines = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
     /// @param before the status before the modifications; needed only for results of operations
-    Injection(SimulatedDocument document, Supplier<Observation> before, Instant now) {
+    Injection(SimulatedCib document, Supplier<Observation> before, Instant now) {
         this.document = document;
         this.before = before;
         this.now = now;

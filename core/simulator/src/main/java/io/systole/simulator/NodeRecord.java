@@ -1,7 +1,7 @@
 package io.systole.simulator;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.TransitionKey;
 import io.systole.model.LenientParser;
 import io.systole.model.OperationKey;
@@ -220,7 +220,7 @@ public final class NodeRecord {
     public void setAttribute(String name, String value) {
         var pair = attributes().find("nvpair", "name", name);
         if (pair.isPresent()) pair.get().set("value", value);
-        else attributes().add(Element.pair(Edit.id(attributesId + "-" + name), name, value));
+        else attributes().add(Element.pair(TreeEdit.id(attributesId + "-" + name), name, value));
     }
 
     public void removeAttribute(String name) {

@@ -23,7 +23,7 @@ final class SimulatedRun {
     private static final TaskName META_DATA = TaskName.of("meta-data");
 
     private final TransitionGraph graph;
-    private final SimulatedDocument document;
+    private final SimulatedCib document;
     private final Observation observation;
     private final Instant now;
     private final List<String> failures;
@@ -35,7 +35,7 @@ final class SimulatedRun {
     /// @param policy      PACEMAKER ignores the migration limit, as `crm_simulate` does
     SimulatedRun(
             TransitionGraph graph,
-            SimulatedDocument document,
+            SimulatedCib document,
             Observation observation,
             Instant now,
             List<String> failures,

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 /// reads the new status.
 public final class Simulation {
     private final SimulationRequest request;
-    private final SimulatedDocument document;
+    private final SimulatedCib document;
 
     private Simulation(SimulationRequest request) {
         this.request = request;
-        this.document = new SimulatedDocument(request.cib().root());
+        this.document = new SimulatedCib(request.cib().root());
     }
 
     public static SimulationReport play(SimulationRequest request) {
@@ -43,7 +43,7 @@ public final class Simulation {
     /// @param failures operations that fail, as `RSC_TASK_INTERVAL@NODE=RC`
     public static Cib after(Schedule schedule, List<String> failures) {
         var input = schedule.input();
-        var document = new SimulatedDocument(input.cib().root());
+        var document = new SimulatedCib(input.cib().root());
         new SimulatedRun(
                         schedule.graph(),
                         document,
@@ -58,7 +58,7 @@ public final class Simulation {
     public static Cib modified(Cib cib, List<Modification> modifications, Instant present) {
         if (modifications.isEmpty()) return cib;
         Instant instant = cib.executionDate().orElse(present);
-        var document = new SimulatedDocument(cib.root());
+        var document = new SimulatedCib(cib.root());
         var injection = new Injection(document, () -> Scheduler.observe(cib, instant), present);
         modifications.forEach(injection::apply);
         return document.read(cib);

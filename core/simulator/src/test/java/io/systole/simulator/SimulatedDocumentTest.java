@@ -12,18 +12,18 @@ import org.junit.jupiter.api.Test;
 class SimulatedDocumentTest {
     private static final Element ROOT = Element.of("cib");
 
-    private static String write(SimulatedDocument document) {
+    private static String write(SimulatedCib document) {
         return CibWriter.write(document.freeze());
     }
 
     @Test
     void anUnchangedDocumentStaysTheSameObject() {
-        assertSame(ROOT, new SimulatedDocument(ROOT).freeze());
+        assertSame(ROOT, new SimulatedCib(ROOT).freeze());
     }
 
     @Test
     void missingSectionsAreAdded() {
-        var document = new SimulatedDocument(ROOT);
+        var document = new SimulatedCib(ROOT);
         document.setOption("have-watchdog", "true");
         document.setTicket("site", "granted", "true");
         assertEquals(
@@ -48,7 +48,7 @@ class SimulatedDocumentTest {
 
     @Test
     void onceANodeWasBroughtOnlineUnknownNodesAreAddedToTheConfiguration() {
-        var document = new SimulatedDocument(ROOT);
+        var document = new SimulatedCib(ROOT);
         document.setOnline("xen1", true);
         document.adoptNodes();
         document.setOnline("xen2", true);
@@ -71,7 +71,7 @@ class SimulatedDocumentTest {
 
     @Test
     void attributesGetIdsThatAreXmlNames() {
-        var document = new SimulatedDocument(ROOT);
+        var document = new SimulatedCib(ROOT);
         var node = document.node("xen1", Optional.of("1"));
         node.setAttribute("fail-count-web#start_0", "1");
         node.setAttribute("fail-count-web#start_0", "2");
@@ -106,7 +106,7 @@ class SimulatedDocumentTest {
                                         .adding(
                                                 Element.of("lrm_resources")
                                                         .withChildren(List.of(first, second))));
-        var document = new SimulatedDocument(ROOT.adding(Element.of("status").adding(state)));
+        var document = new SimulatedCib(ROOT.adding(Element.of("status").adding(state)));
         document.node("xen1", Optional.empty())
                 .record(
                         List.of("web"),

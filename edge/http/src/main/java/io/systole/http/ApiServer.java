@@ -7,7 +7,7 @@ import io.javalin.http.NotFoundResponse;
 import io.systole.control.execution.ClusterTime;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.http.api.Api;
-import io.systole.http.api.Questions;
+import io.systole.http.api.QueryExecutor;
 import io.systole.http.api.Route;
 import io.systole.http.api.User;
 import io.systole.http.api.Users;
@@ -33,25 +33,27 @@ public final class ApiServer implements AutoCloseable {
             List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("io.javalin"));
 
     private final ClusterFeed feed;
-    private final Questions questions;
+    private final QueryExecutor questions;
     private final Javalin javalin;
 
-    private ApiServer(ClusterFeed feed, Questions questions, Javalin javalin) {
+    private ApiServer(ClusterFeed feed, QueryExecutor questions, Javalin javalin) {
         this.feed = feed;
         this.questions = questions;
         this.javalin = javalin;
     }
 
     /// Returns when the server answers.
-    public static ApiServer start(ServedCluster cluster, List<Listener> listeners, SignIn signIn) {
+    public static ApiServer start(
+            ServedCluster cluster, List<Listener> listeners, Authenticator signIn) {
         for (Logger logger : LOGS) logger.setLevel(Level.WARNING);
         var feed =
                 ClusterFeed.start(
                         cluster.cluster(), cluster.time(), cluster.policy(), cluster.name());
-        var questions = new Questions();
+        var questions = new QueryExecutor();
         var users =
                 new Users((user, password) ->
-                        signIn.withPassword(user, password).map(role -> Callers.user(user, role)));
+                        signIn.withPassword(user, password)
+                                .map(role -> CallerIdentifier.user(user, role)));
         List<Route> routes =
                 Api.routes(
                         cluster.cluster(),
@@ -61,7 +63,7 @@ public final class ApiServer implements AutoCloseable {
                         users,
                         cluster.host(),
                         user -> operated(cluster, user));
-        var gate = new Gate(new Callers(signIn, users));
+        var gate = new RequestGuard(new CallerIdentifier(signIn, users));
         var javalin =
                 Javalin.create(config -> {
                     configure(config, listeners);
@@ -107,7 +109,7 @@ public final class ApiServer implements AutoCloseable {
             config.jetty.addConnector((server, http) -> Connectors.of(listener, server, http));
     }
 
-    private static void addRoutes(JavalinConfig config, List<Route> routes, Gate gate) {
+    private static void addRoutes(JavalinConfig config, List<Route> routes, RequestGuard gate) {
         for (Route route : routes)
             config.routes.addHttpHandler(
                     HandlerType.findOrCreate(route.verb().name()),

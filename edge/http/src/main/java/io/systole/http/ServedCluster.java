@@ -1,7 +1,7 @@
 package io.systole.http;
 
 import io.systole.control.Cluster;
-import io.systole.control.history.PastDocuments;
+import io.systole.control.history.PastCibs;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.InstantSource;
@@ -21,6 +21,6 @@ public record ServedCluster(
         Cluster cluster,
         InstantSource time,
         Function<Optional<Policy>, Policy> policy,
-        PastDocuments past,
+        PastCibs past,
         String name,
         Supplier<Optional<NodeName>> host) {}

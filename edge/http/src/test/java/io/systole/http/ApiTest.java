@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
 import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.workflow.RunTerms;
+import io.systole.control.workflow.RunOptions;
 import io.systole.model.NodeName;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -74,10 +74,10 @@ class ApiTest {
     void theWorkOfARunWithRebootsIsNotDoneWithoutANewBoot() throws Exception {
         server.cluster.update(document ->
                 asWorking(
-                        new RunTerms(true, false, true)
+                        new RunOptions(true, false, true)
                                 .in(
                                         MaintenanceRun.begin(document, List.of(KVM1)),
-                                        HostChecks.NONE)));
+                                        HostPrechecks.NONE)));
         var run = TestServer.json(server.get("/v1/maintenance"));
         assertEquals("systole maintenance resume --reboot", run.get("resume"));
         assertRefused(
@@ -195,7 +195,7 @@ class ApiTest {
         assertEquals(me, server.cluster.document().attribute("update-user", ""));
         assertEquals(
                 Optional.of("new name"),
-                CibDocument.option(server.cluster.document(), CibDocument.REASON));
+                CibValues.option(server.cluster.document(), CibValues.REASON));
     }
 
     @Test

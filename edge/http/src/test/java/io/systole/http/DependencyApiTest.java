@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -19,7 +19,7 @@ class DependencyApiTest {
     }
 
     private List<String> values(String id, String attribute) {
-        return CibDocument.entries(server.cluster.document(), "constraints")
+        return CibValues.entries(server.cluster.document(), "constraints")
                 .filter(it -> it.id().equals(id))
                 .map(it -> it.attribute(attribute, ""))
                 .toList();
@@ -40,7 +40,7 @@ class DependencyApiTest {
         assertEquals(List.of("false"), values("order-db-backup", "symmetrical"));
         assertEquals(
                 Optional.of("nightly"),
-                CibDocument.option(server.cluster.document(), CibDocument.REASON));
+                CibValues.option(server.cluster.document(), CibValues.REASON));
         server.expect(202, "", "DELETE", "/v1/dependencies/backup/db", "");
         assertEquals(List.of(), values("order-db-backup", "symmetrical"));
     }
@@ -58,7 +58,7 @@ class DependencyApiTest {
     @Test
     void anInterruptionMustBeAccepted() throws Exception {
         server.cluster.update(
-                document -> CibDocument.withOption(document, "scheduling-policy", "pacemaker"));
+                document -> CibValues.withOption(document, "scheduling-policy", "pacemaker"));
         String vms = "'vms': ['desk-1', 'desk-2', 'desk-3', 'desk-4'], 'always': true";
         server.expect(
                 409,
@@ -99,6 +99,6 @@ class DependencyApiTest {
                 "{'vm': 'db', 'on': 'ldpa'}");
         server.expect(404, "There is no VM", "DELETE", "/v1/separations/db,nothing", "");
         server.expect(400, "different VMs", "POST", "/v1/separations", "{'vms': ['db', 'db']}");
-        assertTrue(CibDocument.isSame(before, server.cluster.document()));
+        assertTrue(CibValues.isSame(before, server.cluster.document()));
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.model.NodeName;
 import java.io.BufferedReader;
@@ -71,7 +71,7 @@ class EventsTest {
             server.cluster.update(it -> it.with("have-quorum", random.nextBoolean() ? "1" : "0"));
         else if (random.nextInt(3) == 0)
             server.cluster.change(
-                    document, CibDocument.withOption(document, "x", "" + random.nextInt()));
+                    document, CibValues.withOption(document, "x", "" + random.nextInt()));
         else
             server.cluster.change(
                     document,

@@ -5,13 +5,13 @@ import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.Cluster;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.history.CibUpdate;
-import io.systole.control.history.Entry;
-import io.systole.control.history.PastDocuments;
+import io.systole.control.history.JournalEntry;
+import io.systole.control.history.PastCibs;
 import io.systole.control.quorum.Votes;
-import io.systole.control.report.DomainTrouble;
 import io.systole.control.report.FenceAction;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
@@ -31,17 +31,17 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /// The office of the examples, as a document to which nothing happens by itself.
-final class FakeCluster implements Cluster, PastDocuments {
+final class FakeCluster implements Cluster, PastCibs {
     static final Instant NOW = Instant.parse("2026-01-05T09:00:00Z");
 
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
-    private final List<Entry> past = new ArrayList<>();
+    private final List<JournalEntry> past = new ArrayList<>();
     private volatile Element document = office();
 
     /// What was done to it, except for changes of the document.
     final List<String> deeds = new CopyOnWriteArrayList<>();
 
-    volatile List<DomainTrouble> troubles = List.of();
+    volatile List<LeftoverDomain> troubles = List.of();
     volatile List<TaskFailure> failures = List.of();
     volatile boolean isFencerDown;
     volatile boolean hasBug;
@@ -58,7 +58,7 @@ final class FakeCluster implements Cluster, PastDocuments {
     }
 
     @Override
-    public List<DomainTrouble> domainTroubles() {
+    public List<LeftoverDomain> domainTroubles() {
         return troubles;
     }
 
@@ -83,7 +83,7 @@ final class FakeCluster implements Cluster, PastDocuments {
 
     @Override
     public synchronized Optional<String> change(Element basis, Element changed) {
-        if (!CibDocument.isSame(basis, document)) return Optional.of("it has changed meanwhile");
+        if (!CibValues.isSame(basis, document)) return Optional.of("it has changed meanwhile");
         publish(CibVersion.of(document).next().in(changed));
         return Optional.empty();
     }
@@ -103,7 +103,7 @@ final class FakeCluster implements Cluster, PastDocuments {
 
     private void publish(Element next) {
         document = next;
-        past.add(new Entry(NOW, new CibUpdate(next, Optional.empty())));
+        past.add(new JournalEntry(NOW, new CibUpdate(next, Optional.empty())));
         listeners.forEach(listener -> listener.accept(next));
     }
 
@@ -121,7 +121,7 @@ final class FakeCluster implements Cluster, PastDocuments {
 
     @Override
     public Optional<Votes> votes() {
-        var hosts = List.copyOf(CibDocument.hosts(document()).keySet());
+        var hosts = List.copyOf(CibValues.hosts(document()).keySet());
         return Optional.of(Votes.oneEach(hosts, hosts.size()));
     }
 
@@ -153,12 +153,12 @@ final class FakeCluster implements Cluster, PastDocuments {
     // ---- The past.
 
     @Override
-    public synchronized Optional<Entry> at(Instant moment) {
+    public synchronized Optional<JournalEntry> at(Instant moment) {
         return past.stream().filter(it -> !it.at().isAfter(moment)).reduce((_, last) -> last);
     }
 
     @Override
-    public synchronized void between(Instant from, Instant until, Consumer<Entry> reader) {
+    public synchronized void between(Instant from, Instant until, Consumer<JournalEntry> reader) {
         past.forEach(reader);
     }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.access.UserRole;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
@@ -62,8 +62,7 @@ class LostRightsTest {
                 assertEquals(403, status(server, header, "GET", "/v1/state"));
                 assertEquals(204, status(server, header, "DELETE", "/v1/session"));
                 Element document = server.cluster.document();
-                server.cluster.change(
-                        document, CibDocument.withOption(document, "news", header[0]));
+                server.cluster.change(document, CibValues.withOption(document, "news", header[0]));
                 assertTimeoutPreemptively(
                         Duration.ofMinutes(1),
                         () ->

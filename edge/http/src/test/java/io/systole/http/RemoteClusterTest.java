@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.control.edit.CibDocument;
-import io.systole.control.report.DomainTrouble;
+import io.systole.control.edit.CibValues;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.secret.Disclosure;
 import io.systole.http.client.RemoteCluster;
 import io.systole.http.client.RemoteException;
@@ -38,16 +38,16 @@ class RemoteClusterTest {
     void aClusterIsTheSameFromAfar() throws Exception {
         try (var server = TestServer.open();
                 var remote = RemoteCluster.connect(server(server, "anna", _ -> false))) {
-            assertTrue(CibDocument.isSame(server.cluster.document(), remote.document()));
+            assertTrue(CibValues.isSame(server.cluster.document(), remote.document()));
             assertEquals(Policy.CONTINUITY, remote.policy());
             assertEquals(server.cluster.votes().orElseThrow(), remote.votes().orElseThrow());
             var heard = new LinkedBlockingQueue<Element>();
             remote.watch(heard::add);
 
             Element basis = remote.document();
-            Element changed = CibDocument.withOption(basis, "cluster-name", "bureau");
+            Element changed = CibValues.withOption(basis, "cluster-name", "bureau");
             assertEquals(Optional.empty(), remote.change(basis, changed));
-            assertEquals("bureau", CibDocument.option(remote.document(), "cluster-name").get());
+            assertEquals("bureau", CibValues.option(remote.document(), "cluster-name").get());
             assertTrue(remote.change(basis, changed).get().contains("has changed meanwhile"));
 
             heard.clear();
@@ -64,7 +64,7 @@ class RemoteClusterTest {
             for (String name : List.of("bureau", "ufficio"))
                 server.cluster.change(
                         server.cluster.document(),
-                        CibDocument.withOption(server.cluster.document(), "cluster-name", name));
+                        CibValues.withOption(server.cluster.document(), "cluster-name", name));
             var history =
                     remote.configurations(FakeCluster.NOW.minusSeconds(60), Disclosure.MASKED);
             assertEquals(
@@ -72,7 +72,7 @@ class RemoteClusterTest {
                             "cluster_property_set cib-bootstrap-options: cluster-name = ufficio (was bureau)"),
                     history.changes().getLast().changes());
             Element earlier = history.document(history.changes().getFirst());
-            assertEquals("bureau", CibDocument.option(earlier, "cluster-name").get());
+            assertEquals("bureau", CibValues.option(earlier, "cluster-name").get());
         }
     }
 
@@ -82,10 +82,10 @@ class RemoteClusterTest {
         try (var server = TestServer.open();
                 var remote = RemoteCluster.connect(server(server, "anna", _ -> false))) {
             var trouble =
-                    new DomainTrouble(
+                    new LeftoverDomain(
                             "vm1",
                             new NodeName("kvm1"),
-                            DomainTrouble.Kind.SUSPENDED,
+                            LeftoverDomain.Kind.SUSPENDED,
                             "It stands still.",
                             "Try",
                             "systole cleanup vm1");
@@ -132,7 +132,7 @@ class RemoteClusterTest {
             var heard = new LinkedBlockingQueue<Element>();
             remote.watch(heard::add);
             server.cluster.update(
-                    _ -> CibDocument.withOption(inDoubt, "scheduling-policy", "continuity"));
+                    _ -> CibValues.withOption(inDoubt, "scheduling-policy", "continuity"));
             assertNotNull(heard.poll(30, TimeUnit.SECONDS));
 
             String refusal = remote.cleanUp("web").orElseThrow();

@@ -65,7 +65,7 @@ final class TestServer implements AutoCloseable {
         url = scheme + "://localhost:" + server.port();
     }
 
-    private final class FakeSignIn implements SignIn {
+    private final class FakeSignIn implements Authenticator {
         @Override
         public Optional<UserRole> withPassword(String user, String password) {
             return password.equals("secret") ? ofThisHost(user) : Optional.empty();

@@ -42,7 +42,7 @@ class UnixSocketTest {
     private static final String USER = System.getProperty("user.name");
 
     /// Knows the user who runs this test.
-    private static final class ThisUser implements SignIn {
+    private static final class ThisUser implements Authenticator {
         @Override
         public Optional<UserRole> withPassword(String user, String password) {
             return Optional.empty();
@@ -100,7 +100,7 @@ class UnixSocketTest {
                         "test",
                         Optional::empty);
         var socket = new Listener.UnixSocket(directory.resolve("api.sock"));
-        var server = ApiServer.start(served, List.of(socket), SignIn.NOBODY);
+        var server = ApiServer.start(served, List.of(socket), Authenticator.NOBODY);
         server.listen(new Listener.Loopback(0));
         int port = server.port();
         var loopback = InetAddress.getLoopbackAddress();

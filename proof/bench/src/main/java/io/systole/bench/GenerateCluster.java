@@ -21,7 +21,7 @@ public final class GenerateCluster {
         var history = arguments.length > 4 ? history(arguments[4]) : defaults.history();
         var shape = new ClusterShape(defaults.hosts(), defaults.vms(), seed, history);
         try (BufferedWriter out = Files.newBufferedWriter(Path.of(arguments[2]))) {
-            CibWriter.write(ClusterDocument.of(shape), out);
+            CibWriter.write(GeneratedCib.of(shape), out);
         }
     }
 

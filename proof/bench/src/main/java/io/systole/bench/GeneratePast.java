@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.pacemaker.libbz2.Bzip2;
-import io.systole.rehearsal.Fault;
-import io.systole.rehearsal.Host;
-import io.systole.rehearsal.RehearsedCluster;
-import io.systole.rehearsal.SchedulerCall;
+import io.systole.simulated.Fault;
+import io.systole.simulated.SchedulerCall;
+import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,12 +34,12 @@ public final class GeneratePast {
     private static final int BLOCK_SIZE = 5;
 
     private final List<String> inputs = new ArrayList<>();
-    private final RehearsedCluster cluster;
+    private final SimulatedCluster cluster;
     private boolean failsNextMigration;
 
     private GeneratePast() {
         var setup =
-                RehearsedCluster.Setup.usual(1)
+                SimulatedCluster.Setup.usual(1)
                         .with((call, _) -> {
                             if (!failsNextMigration || !call.is(Task.MIGRATE_TO))
                                 return Optional.empty();
@@ -55,10 +55,10 @@ public final class GeneratePast {
                                                             Long.toString(now.getEpochSecond()))));
                             return SchedulerCall.live(Policy.PACEMAKER).decide(cib, now, number);
                         });
-        Element document = ClusterDocument.of(ClusterShape.of(4, 50));
+        Element document = GeneratedCib.of(ClusterShape.of(4, 50));
         cluster =
-                new RehearsedCluster(
-                        Drain.endAlone(document, CibDocument.hosts(document).lastEntry().getKey()),
+                new SimulatedCluster(
+                        Drain.endAlone(document, CibValues.hosts(document).lastEntry().getKey()),
                         setup);
     }
 
@@ -98,7 +98,7 @@ public final class GeneratePast {
         cluster.resourceFaults().crash(machines.getLast());
         settle();
         failsNextMigration = true;
-        for (Host host : cluster.hosts()) {
+        for (SimulatedHost host : cluster.hosts()) {
             cluster.change(
                     cluster.document(),
                     Drain.begin(cluster.document(), host.name(), cluster.now()));

@@ -40,7 +40,7 @@ public class StagesBenchmark {
 
     private BenchmarkRun run =
             new BenchmarkRun(
-                    ClusterDocument.text(ClusterShape.of(3, 1)).getBytes(StandardCharsets.UTF_8));
+                    GeneratedCib.text(ClusterShape.of(3, 1)).getBytes(StandardCharsets.UTF_8));
     private Cib cib = run.read();
     private Instant now = cib.executionDate().orElseThrow();
     private Schedule schedule = run.schedule(cib);
@@ -49,7 +49,7 @@ public class StagesBenchmark {
     public void prepare() {
         String[] numbers = size.split("x", 2);
         var shape = ClusterShape.of(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
-        run = new BenchmarkRun(ClusterDocument.text(shape).getBytes(StandardCharsets.UTF_8));
+        run = new BenchmarkRun(GeneratedCib.text(shape).getBytes(StandardCharsets.UTF_8));
         cib = run.read();
         now = cib.executionDate().orElseThrow();
         schedule = run.schedule(cib);

@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Times what no scheduler could save, for a message of [WriteQuestions]: `TransportTiming FILE`. It is compressed and decompressed by the
+/// Times what no scheduler could save, for a message of [WriteRequests]: `TransportTiming FILE`. It is compressed and decompressed by the
 /// library that Pacemaker uses, and sent to a service that answers at once.
 public final class TransportTiming {
     private TransportTiming() {}
@@ -25,7 +25,7 @@ public final class TransportTiming {
         Message message = new MessageReader().read(frame).orElseThrow();
         String text = new String(message.text().whole(), UTF_8);
         long start = System.nanoTime();
-        var _ = MessageWriter.request(message.layout(), 1, text, AskDaemon.BUFFER_SIZE);
+        var _ = MessageWriter.request(message.layout(), 1, text, SendRequests.BUFFER_SIZE);
         long compressed = System.nanoTime();
         try (var in = message.text().open()) {
             in.transferTo(OutputStream.nullOutputStream());
@@ -44,11 +44,11 @@ public final class TransportTiming {
                 new IpcServer(
                         "systole-bench-" + ProcessHandle.current().pid(),
                         IpcServer.Transport.SHARED_MEMORY,
-                        AskDaemon.BUFFER_SIZE,
+                        SendRequests.BUFFER_SIZE,
                         (client, _) -> client.sendResponse(receipt));
         Thread serving = Thread.ofPlatform().start(server::run);
         long shortest = Long.MAX_VALUE;
-        try (var client = new IpcClient(server.name(), AskDaemon.BUFFER_SIZE)) {
+        try (var client = new IpcClient(server.name(), SendRequests.BUFFER_SIZE)) {
             for (int i = 0; i < 3; i++) {
                 long start = System.nanoTime();
                 client.send(frame);

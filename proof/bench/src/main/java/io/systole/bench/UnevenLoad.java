@@ -2,7 +2,7 @@ package io.systole.bench;
 
 import io.systole.cib.document.Element;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LoadReport;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -51,7 +51,7 @@ final class UnevenLoad {
                 new DaemonReports(
                         Optional.empty(),
                         List.of(),
-                        new HostChecks(List.of(), Map.of(), List.of(), reports)));
+                        new HostPrechecks(List.of(), Map.of(), List.of(), reports)));
     }
 
     /// A generated cluster has a host in standby.

@@ -3,7 +3,7 @@ package io.systole.bench;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.balance.BalancePlan;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.scheduler.explain.Outcome;
@@ -92,7 +92,7 @@ public final class WarmTiming {
                                         "operation",
                                         "defined"));
         Element ban = Element.of("rsc_location", "id", "nowhere", "rsc", vm).adding(rule);
-        return CibDocument.changingConstraints(document, it -> it.adding(ban));
+        return CibValues.changingConstraints(document, it -> it.adding(ban));
     }
 
     /// The duration of each run, sorted.

@@ -20,10 +20,10 @@ class ClusterDocumentTest {
     @Test
     void theSameShapeGivesTheSameDocument() {
         var shape = new ClusterShape(4, 30, 7, History.PROBED);
-        assertEquals(ClusterDocument.text(shape), ClusterDocument.text(shape));
+        assertEquals(GeneratedCib.text(shape), GeneratedCib.text(shape));
         assertNotEquals(
-                ClusterDocument.text(shape),
-                ClusterDocument.text(new ClusterShape(4, 30, 8, History.PROBED)));
+                GeneratedCib.text(shape),
+                GeneratedCib.text(new ClusterShape(4, 30, 8, History.PROBED)));
     }
 
     @Test
@@ -79,7 +79,7 @@ class ClusterDocumentTest {
     }
 
     private static SimulationReport play(ClusterShape shape) {
-        var run = new BenchmarkRun(ClusterDocument.text(shape).getBytes(StandardCharsets.UTF_8));
+        var run = new BenchmarkRun(GeneratedCib.text(shape).getBytes(StandardCharsets.UTF_8));
         return run.play(run.read(), Depth.EXECUTION);
     }
 }

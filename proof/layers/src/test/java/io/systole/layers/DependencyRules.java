@@ -42,7 +42,7 @@ record DependencyRules(String root) {
         return rules;
     }
 
-    /// The packages of the scheduler; of these only `graph`, `check` and the front package use `transition`.
+    /// The packages of the scheduler; of these only `graph`, `verification` and the front package use `transition`.
     List<ArchRule> schedulerRules() {
         var rules = new ArrayList<>(packageRules(Tables.SCHEDULER));
         rules.add(
@@ -58,7 +58,7 @@ record DependencyRules(String root) {
                         .should()
                         .dependOnClassesThat(belongTo("transition"))
                         .because(
-                                "only the graph and its check use transitions, and the front package returns it")
+                                "only the graph and its verification use transitions, and the front package returns it")
                         .allowEmptyShould(true));
         rules.add(finishedPlanIsImmutable());
         rules.add(draftIsNotRead());

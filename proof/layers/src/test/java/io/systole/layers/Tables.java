@@ -20,12 +20,12 @@ final class Tables {
                     scheduler  | model cib transition
                     simulator  | model cib transition scheduler
                     control    | model cib transition scheduler simulator
-                    rehearsal  | model cib transition scheduler simulator control
+                    simulated  | model cib transition scheduler simulator control
                     pacemaker  | model cib transition scheduler control
                     http       | model cib scheduler control
                     schedulerd | model cib transition scheduler control pacemaker
                     operator   | model cib scheduler control pacemaker http
-                    cli        | model cib transition scheduler simulator control rehearsal pacemaker http
+                    cli        | model cib transition scheduler simulator control simulated pacemaker http
                     """);
 
     /// The core modules, for which the rules of `CoreRules` hold as well.
@@ -45,7 +45,7 @@ final class Tables {
                     drift        | inventory migrationhistory situation
                     observe      | inventory migrationhistory alarm situation drift
                     constraint   | inventory situation
-                    check        | inventory migrationhistory situation constraint
+                    verification | inventory migrationhistory situation constraint
                     placement    | inventory migrationhistory situation
                     need         | inventory migrationhistory situation constraint placement
                     preference   | inventory migrationhistory situation constraint placement
@@ -87,7 +87,7 @@ final class Tables {
                             status   | document rule config
                             .        | document rule config status
                             xml      | . document rule config status
-                            check    | . document rule config status xml
+                            validation | . document rule config status xml
                             """),
                     Table.of(
                             "transition",
@@ -128,7 +128,7 @@ final class Tables {
                             execution  | quorum edit report view workflow . text history status request plan
                             comparison |
                             review     | edit view history
-                            checkup    | quorum edit report view workflow . text migration load status
+                            diagnosis  | quorum edit report view workflow . text migration load status
                             balance    | edit report view workflow text load status request
                             output     | edit report view . text load status why execution
                             """),
@@ -198,11 +198,11 @@ final class Tables {
             Table.of(
                     "exported packages",
                     """
-                    cib        | . document config status rule xml check patch secret
+                    cib        | . document config status rule xml validation patch secret
                     transition | . xml
-                    scheduler  | . migrationhistory observe check explain outage
+                    scheduler  | . migrationhistory observe verification explain outage
                     simulator  | . remedy audit
-                    control    | . secret quorum definition edit report view workflow access text xen migration facts history load status why vm request plan execution comparison review checkup balance output
+                    control    | . secret quorum definition edit report view workflow access text xen migration facts history load status why vm request plan execution comparison review diagnosis balance output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch facts definition migration helper xen live journal
                     """);
@@ -212,8 +212,8 @@ final class Tables {
             Table.of(
                     "restricted packages",
                     """
-                    cib.xml        | simulator control rehearsal pacemaker http schedulerd cli
-                    cib.check      | simulator control http schedulerd operator cli
+                    cib.xml        | simulator control simulated pacemaker http schedulerd cli
+                    cib.validation | simulator control http schedulerd operator cli
                     cib.patch      | control pacemaker http operator cli
                     transition.xml | simulator pacemaker schedulerd cli
                     """);
@@ -227,7 +227,7 @@ final class Tables {
                     """);
 
     /// The only packages of the scheduler that use the transition graph.
-    static final List<String> PACKAGES_THAT_USE_TRANSITIONS = List.of("graph", "check", ".");
+    static final List<String> PACKAGES_THAT_USE_TRANSITIONS = List.of("graph", "verification", ".");
 
     /// Packages of the scheduler that use the finished plan, and must not use its draft.
     static final List<String> PACKAGES_THAT_USE_THE_FINISHED_PLAN =

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class BalancePanelTest extends PageTest {
     @Test
     void aProposedMoveIsMadeByItsButton() {
-        String withoutHomes = Rehearsal.document("office").replaceAll(".*-home\".*", "");
-        try (var cluster = Rehearsal.ofDocument(withoutHomes, 60)) {
+        String withoutHomes = SimulatedServer.document("office").replaceAll(".*-home\".*", "");
+        try (var cluster = SimulatedServer.ofDocument(withoutHomes, 60)) {
             var page = open(cluster);
             text(page, "every VM would come back").waitFor();
             for (String load : List.of("ldap 5", "dhcp 4", "proxy 5")) cluster.type("load " + load);

@@ -19,7 +19,7 @@ class ConstraintsTest extends PageTest {
 
     @Test
     void constraintsAreAddedAndRemovedButACycleIsNotOffered() throws IOException {
-        try (var cluster = Rehearsal.of("founding", 60)) {
+        try (var cluster = SimulatedServer.of("founding", 60)) {
             var page = open(cluster);
             page.evaluate("() => { location.hash = 'dependencies' }");
             var plan = page.locator("#plan");

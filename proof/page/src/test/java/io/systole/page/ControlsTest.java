@@ -37,7 +37,7 @@ class ControlsTest extends PageTest {
                         .lines()
                         .filter(it -> !it.isEmpty() && !it.startsWith("#"))
                         .toList();
-        try (var cluster = Rehearsal.of("office", SPEED)) {
+        try (var cluster = SimulatedServer.of("office", SPEED)) {
             page = open(cluster);
             page.evaluate(read("/browser/controls.js"));
             watchRequests();

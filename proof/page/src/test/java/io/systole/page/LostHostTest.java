@@ -14,7 +14,7 @@ class LostHostTest extends PageTest {
 
     /// Presses the button for kvm2, and types its command for kvm3: both hosts are then known to be off.
     private void mend(String button, String expected) {
-        try (var cluster = Rehearsal.of("office", SPEED)) {
+        try (var cluster = SimulatedServer.of("office", SPEED)) {
             var page = open(cluster);
             cluster.type("kill kvm2");
             cluster.type("kill kvm3");

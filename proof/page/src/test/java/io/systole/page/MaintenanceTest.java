@@ -28,9 +28,9 @@ class MaintenanceTest extends PageTest {
     }
 
     /// Slow, so that a migration lasts until a button is pressed.
-    private static Rehearsal withLibvirt() {
-        return Rehearsal.ofDocument(
-                Rehearsal.document("founding")
+    private static SimulatedServer withLibvirt() {
+        return SimulatedServer.ofDocument(
+                SimulatedServer.document("founding")
                         .replace("type=\"Xen\"", "type=\"VirtualDomain\"")
                         .replace("score=\"100\"", "score=\"5\""),
                 2);
@@ -73,7 +73,7 @@ class MaintenanceTest extends PageTest {
 
     @Test
     void bothHostsAreMaintainedThoughOneMigrationIsSlowAndAnotherFails() {
-        try (var cluster = Rehearsal.of("founding", SPEED)) {
+        try (var cluster = SimulatedServer.of("founding", SPEED)) {
             var page = open(cluster);
             cluster.type("slow domU2 60");
             drain(page, "xen2");
@@ -97,9 +97,9 @@ class MaintenanceTest extends PageTest {
         String goesHome =
                 "<meta_attributes id='m'><nvpair id='n' name='on-preference' value='relocate'/></meta_attributes>";
         String cib =
-                Rehearsal.document("office")
+                SimulatedServer.document("office")
                         .replaceFirst("<primitive id=.backup-ip.*>", "$0" + goesHome);
-        try (var cluster = Rehearsal.ofDocument(cib, SPEED)) {
+        try (var cluster = SimulatedServer.ofDocument(cib, SPEED)) {
             var page = open(cluster);
             // By keys: to the second host, and there D.
             page.getByRole(LINK, new Page.GetByRoleOptions().setName("kvm1").setExact(true))
@@ -127,7 +127,7 @@ class MaintenanceTest extends PageTest {
                 "<primitive id='db' class='ocf' provider='heartbeat' type='Xen'><meta_attributes id='m'><nvpair id='n' name='on-drain' value='stay'/></meta_attributes></primitive>";
         String home = "<rsc_location id='db-home' rsc='db' node='xen1' score='100'/>";
         String cib =
-                Rehearsal.document("founding")
+                SimulatedServer.document("founding")
                         .replace("</resources>", stays + "</resources>")
                         .replace(
                                 "</constraints>",
@@ -138,7 +138,7 @@ class MaintenanceTest extends PageTest {
                         .replace(
                                 "</resources>",
                                 vm.formatted("mail") + vm.formatted("web") + "</resources>");
-        try (var cluster = Rehearsal.ofDocument(cib, SPEED)) {
+        try (var cluster = SimulatedServer.ofDocument(cib, SPEED)) {
             var page = open();
             page.navigate(cluster.url());
             page.locator("[data-host=xen1] .vm").nth(3).waitFor();
@@ -152,7 +152,7 @@ class MaintenanceTest extends PageTest {
 
     @Test
     void aDrainThatIsBlockedSaysWhyAndContinuesWhenThereIsAWayOut() {
-        try (var cluster = Rehearsal.of("founding", SPEED)) {
+        try (var cluster = SimulatedServer.of("founding", SPEED)) {
             var page = open(cluster);
             drain(page, "xen2");
             press(page, "Escape");
@@ -175,14 +175,14 @@ class MaintenanceTest extends PageTest {
     @Test
     void aStuckDrainNamesItsNextAttemptAndOffersNothingForTheStorage() {
         String withStorage =
-                Rehearsal.document("founding")
+                SimulatedServer.document("founding")
                         .replace(
                                 "</resources>",
                                 "<clone id='storage-clone'><primitive id='storage' class='ocf' provider='heartbeat' type='Filesystem'/></clone></resources>")
                         .replace(
                                 "</constraints>",
                                 "<rsc_order id='storage-first' first='storage-clone' then='domU1'/><rsc_colocation id='with-storage' rsc='domU1' with-rsc='storage-clone' score='INFINITY'/></constraints>");
-        try (var cluster = Rehearsal.ofDocument(withStorage, SPEED)) {
+        try (var cluster = SimulatedServer.ofDocument(withStorage, SPEED)) {
             var page = open(cluster);
             cluster.type("fail-migration domU1 xen2 99");
             click(page.locator("body"), LINK, "Drain xen1");

@@ -47,7 +47,7 @@ abstract class PageTest {
         return chromium.open(errors);
     }
 
-    Page open(Rehearsal rehearsal) {
+    Page open(SimulatedServer rehearsal) {
         Page page = open();
         page.navigate(rehearsal.url());
         text(page, "Protected.").waitFor();

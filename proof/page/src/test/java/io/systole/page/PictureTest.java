@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class PictureTest extends PageTest {
     @Test
     void theReadmeShowsThePage() {
-        try (var cluster = Rehearsal.of("office", 10)) {
+        try (var cluster = SimulatedServer.of("office", 10)) {
             Page page = open(cluster);
             page.setViewportSize(1440, 780);
             text(page, "Protected").waitFor();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class UnhealthyTest extends PageTest {
     @Test
     void theFailedCheckIsShownUntilItIsDismissed() {
-        try (var cluster = Rehearsal.of("office", 60)) {
+        try (var cluster = SimulatedServer.of("office", 60)) {
             var page = open(cluster);
             cluster.type("lose-service db");
             cluster.type("drain kvm3");

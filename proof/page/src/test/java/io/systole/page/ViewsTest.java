@@ -32,11 +32,11 @@ class ViewsTest extends PageTest {
 
     private static final List<Integer> WIDTHS = List.of(1440, 1024, 390);
 
-    private static Rehearsal cluster;
+    private static SimulatedServer cluster;
 
     @BeforeAll
     static void startCluster() {
-        cluster = Rehearsal.of("office", 30);
+        cluster = SimulatedServer.of("office", 30);
     }
 
     @AfterAll
@@ -67,7 +67,7 @@ class ViewsTest extends PageTest {
 
     @Test
     void nothingJumpsWhileAHostIsDrained() {
-        try (var own = Rehearsal.of("office", 60)) {
+        try (var own = SimulatedServer.of("office", 60)) {
             var page = open(own);
             show(page, "overview/drain/kvm2");
             page.locator(".panel .button.main").click();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class WhatIfTest extends PageTest {
     @Test
     void aFailureIsSupposedAndDiscarded() {
-        try (var cluster = Rehearsal.of("office", 30)) {
+        try (var cluster = SimulatedServer.of("office", 30)) {
             var page = open(cluster);
             click(page.locator("body"), BUTTON, "Try it: what if kvm2 fails?");
             text(page, "If kvm2 failed,").waitFor();
@@ -27,7 +27,7 @@ class WhatIfTest extends PageTest {
 
     @Test
     void aDrainIsSupposedWithAMigrationThatFailsAndThenApplied() {
-        try (var cluster = Rehearsal.of("founding", 30)) {
+        try (var cluster = SimulatedServer.of("founding", 30)) {
             var page = open(cluster);
             page.locator(".top select").selectOption("drain xen2");
             text(page, "no VM would be interrupted").waitFor();
@@ -46,8 +46,9 @@ class WhatIfTest extends PageTest {
     @Test
     void aMigrationIsSupposedAndThenApplied() {
         // Stickiness counts more than the home host, so the VM does not go back by itself.
-        String settling = Rehearsal.document("founding").replace("score=\"100\"", "score=\"5\"");
-        try (var cluster = Rehearsal.ofDocument(settling, 30)) {
+        String settling =
+                SimulatedServer.document("founding").replace("score=\"100\"", "score=\"5\"");
+        try (var cluster = SimulatedServer.ofDocument(settling, 30)) {
             var page = open(cluster);
             page.locator("[data-place=domU1]").click();
             text(page, "What if it migrates to xen2?").click();

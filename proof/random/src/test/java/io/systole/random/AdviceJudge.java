@@ -1,7 +1,7 @@
 package io.systole.random;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.xml.CibReader;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
@@ -144,7 +144,7 @@ final class AdviceJudge {
 
     private List<Element> changedConstraints(AdvisedShell after) {
         return constraints(shell)
-                .filter(it -> constraints(after).noneMatch(other -> Edit.same(it, other)))
+                .filter(it -> constraints(after).noneMatch(other -> TreeEdit.same(it, other)))
                 .toList();
     }
 

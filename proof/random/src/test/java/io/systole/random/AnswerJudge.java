@@ -1,9 +1,9 @@
 package io.systole.random;
 
 import io.systole.cib.Cib;
-import io.systole.control.checkup.Checkup;
-import io.systole.control.checkup.Examined;
-import io.systole.control.checkup.Finding;
+import io.systole.control.diagnosis.ClusterDiagnosis;
+import io.systole.control.diagnosis.DiagnosisContext;
+import io.systole.control.diagnosis.Finding;
 import io.systole.control.report.Reported;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostFencing;
@@ -145,7 +145,7 @@ final class AnswerJudge {
                         cluster, cluster.observe().primitives(), cluster.reports().fenceHistory());
         // The fixes of its audit have just been judged.
         var examined =
-                new Examined(
+                new DiagnosisContext(
                         cluster,
                         status,
                         fencing,
@@ -158,7 +158,7 @@ final class AnswerJudge {
                                         audit.down())),
                         new Reported.Known<>(List.of()),
                         Optional.empty());
-        for (Finding finding : Checkup.of(examined))
+        for (Finding finding : ClusterDiagnosis.of(examined))
             judge(
                     name + ": doctor",
                     live,

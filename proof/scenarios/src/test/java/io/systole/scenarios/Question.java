@@ -4,7 +4,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.text.Answers;
 import io.systole.control.view.Snapshot;
-import io.systole.control.why.Reasons;
+import io.systole.control.why.PlacementExplainer;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ record Question(Scenario scenario) {
         String[] words = scenario.statements().getLast().split("\\s+", -1);
         Snapshot cluster = snapshot(cluster().document());
         return words[0].equals("why")
-                ? Reasons.why(cluster, words[1])
-                : Reasons.whyNot(cluster, words[1], new NodeName(words[2]));
+                ? PlacementExplainer.why(cluster, words[1])
+                : PlacementExplainer.whyNot(cluster, words[1], new NodeName(words[2]));
     }
 }

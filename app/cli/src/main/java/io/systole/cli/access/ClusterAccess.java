@@ -1,7 +1,7 @@
 package io.systole.cli.access;
 
 import io.systole.cib.document.Element;
-import io.systole.control.checkup.InstalledScheduler;
+import io.systole.control.diagnosis.InstalledScheduler;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;

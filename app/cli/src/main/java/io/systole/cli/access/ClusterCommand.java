@@ -4,10 +4,10 @@ import io.systole.cli.command.Command;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.text.HostStateText;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public abstract class ClusterCommand extends Command {
 
     public final OperatedCluster connect() {
         var cluster = access().connect();
-        if (!CibDocument.isAnyHostOnline(cluster.document()))
+        if (!CibValues.isAnyHostOnline(cluster.document()))
             err().println("Warning: " + HostStateText.NOT_JOINED + ".");
         return cluster;
     }
@@ -50,13 +50,14 @@ public abstract class ClusterCommand extends Command {
     public static NodeName host(OperatedCluster cluster, String name) {
         var known = cluster.snapshot().hosts().stream().map(NodeName::value).toList();
         if (known.contains(name)) return new NodeName(name);
-        throw new Failure(Failure.NO_INPUT, Names.unknownHost(cluster.document(), name, known));
+        throw new Failure(
+                Failure.NO_INPUT, NameLookup.unknownHost(cluster.document(), name, known));
     }
 
     /// Returns the name if it is one of these VMs or resources.
     public static String vm(OperatedCluster cluster, String name, List<String> known) {
         if (known.contains(name)) return name;
-        throw new Failure(Failure.NO_INPUT, Names.unknownVm(cluster.document(), name, known));
+        throw new Failure(Failure.NO_INPUT, NameLookup.unknownVm(cluster.document(), name, known));
     }
 
     /// The same for a command that takes a host after it.
@@ -66,7 +67,8 @@ public abstract class ClusterCommand extends Command {
         Optional<String> swapped =
                 host.given()
                         .flatMap(it ->
-                                Names.swapped(cluster.document(), command().name(), given, it));
+                                NameLookup.swapped(
+                                        cluster.document(), command().name(), given, it));
         if (swapped.isPresent()) throw new Failure(Failure.NO_INPUT, swapped.get());
         return vm(cluster, given, known);
     }
@@ -80,6 +82,6 @@ public abstract class ClusterCommand extends Command {
     /// @throws Failure if it is not
     public static String known(String kind, String name, List<String> known) {
         if (known.contains(name)) return name;
-        throw new Failure(Failure.NO_INPUT, Names.unknown(kind, name, known));
+        throw new Failure(Failure.NO_INPUT, NameLookup.unknown(kind, name, known));
     }
 }

@@ -3,7 +3,7 @@ package io.systole.cli.access;
 import io.systole.cib.document.Element;
 import io.systole.cli.command.Failure;
 import io.systole.cli.scheduler.SchedulerCommand;
-import io.systole.control.checkup.InstalledScheduler;
+import io.systole.control.diagnosis.InstalledScheduler;
 import io.systole.control.execution.ClusterTime;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.report.PastFencing;

@@ -23,7 +23,7 @@ public final class CommandLines {
         line.setOut(writer(System.out));
         line.setErr(writer(System.err));
         line.setCaseInsensitiveEnumValuesAllowed(true);
-        line.registerConverter(Policy.class, new PolicyWord());
+        line.registerConverter(Policy.class, new PolicyConverter());
         line.setPosixClusteredShortOptionsAllowed(true);
         line.setOverwrittenOptionsAllowed(true);
         line.setParameterExceptionHandler(CommandLines::reportWrongUsage);

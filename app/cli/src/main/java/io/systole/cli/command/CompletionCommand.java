@@ -54,7 +54,7 @@ public final class CompletionCommand extends Command {
     ///
     /// Names of hosts and VMs are asked for when Tab is pressed. Until then the label stands for them.
     static @Nullable Iterable<String> candidates(Class<?> type, String label) {
-        if (type == Policy.class) return PolicyWord.KNOWN;
+        if (type == Policy.class) return PolicyConverter.KNOWN;
         return type == String.class && (NAMES.containsKey(label) || label.equals("FILE"))
                 ? List.of("@" + label)
                 : null;

@@ -4,7 +4,7 @@ import io.systole.cli.command.Command;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
-import io.systole.cli.command.PolicyWord;
+import io.systole.cli.command.PolicyConverter;
 import io.systole.model.Policy;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -28,7 +28,7 @@ public final class Conformance extends Command {
             options.named("--policy")
                     .word(
                             Policy.class,
-                            PolicyWord.KNOWN,
+                            PolicyConverter.KNOWN,
                             "pacemaker|continuity",
                             "Scheduling policy to use: pacemaker (the default) or continuity.");
 

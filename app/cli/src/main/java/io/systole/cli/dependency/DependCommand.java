@@ -13,7 +13,7 @@ import io.systole.control.edit.Dependencies;
 import io.systole.control.edit.DependencyGraph;
 import io.systole.control.request.Depend;
 import io.systole.control.text.DependencyTree;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -56,7 +56,7 @@ public final class DependCommand extends ClusterCommand {
         if (startOnly.isGiven() && remove.isGiven())
             throw new Failure(Failure.USAGE, "Use either --start-only or --remove.");
         var cluster = connect();
-        List<String> names = Names.startable(cluster.document());
+        List<String> names = NameLookup.startable(cluster.document());
         Optional<String> vm = resource.given().map(it -> vm(cluster, it, names));
         if (!isChange) return list(new DependencyGraph(cluster.snapshot().cib()), vm);
         var variant = Depend.Variant.of(startOnly.isGiven(), remove.isGiven());

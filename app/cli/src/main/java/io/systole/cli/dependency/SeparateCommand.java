@@ -9,7 +9,7 @@ import io.systole.cli.command.Options.Values;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.request.Separate;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import java.util.List;
 
 /// `systole separate`: keeps VMs on different hosts.
@@ -43,7 +43,7 @@ public final class SeparateCommand extends ClusterCommand {
                         resources.given(), Separate.Variant.of(always.isGiven(), remove.isGiven()));
         if (request.misuse().isPresent()) throw new Failure(Failure.USAGE, request.misuse().get());
         var cluster = connect();
-        List<String> names = Names.movable(cluster.document());
+        List<String> names = NameLookup.movable(cluster.document());
         for (String name : request.resources()) vm(cluster, name, names);
         return new RequestExecution(cluster, change, this).run(request);
     }

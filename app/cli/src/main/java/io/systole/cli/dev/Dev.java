@@ -5,9 +5,9 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.OutputFormat;
-import io.systole.cli.command.PolicyWord;
+import io.systole.cli.command.PolicyConverter;
 import io.systole.cli.command.Terminal;
-import io.systole.cli.files.Documents;
+import io.systole.cli.files.CibFiles;
 import io.systole.model.Policy;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -59,7 +59,7 @@ public final class Dev extends Command {
             options.named("--policy")
                     .word(
                             Policy.class,
-                            PolicyWord.KNOWN,
+                            PolicyConverter.KNOWN,
                             "pacemaker|continuity",
                             "Scheduling policy to use. Default: the cluster option scheduling-policy, else continuity.");
 
@@ -112,7 +112,7 @@ public final class Dev extends Command {
                     (isServed ? "--serve" : "--interactive") + " has no JSON or YAML output.");
         if (isServed && isMax())
             throw new Failure(Failure.USAGE, "With --serve, --speed needs a number, not 'max'.");
-        var document = new DevDocument(this).read();
+        var document = new DevCib(this).read();
         var session =
                 new DevSession(document, title(), pace(), seed.given().orElse(1L), Thread::sleep);
         MaintenanceSummary result =
@@ -124,7 +124,7 @@ public final class Dev extends Command {
             out().println(
                             "To work with it in a browser: systole dev --serve, then open http://127.0.0.1:"
                                     + USUAL_PORT);
-        save.given().ifPresent(path -> Documents.write(path, session.document()));
+        save.given().ifPresent(path -> CibFiles.write(path, session.document()));
         return result.exitCode();
     }
 
@@ -152,7 +152,7 @@ public final class Dev extends Command {
     }
 
     private String title() {
-        String what = new DevDocument(this).title();
+        String what = new DevCib(this).title();
         return "Systole · " + what + (isMax() ? "" : " · " + speed() + " times faster than life");
     }
 
@@ -190,7 +190,7 @@ public final class Dev extends Command {
     }
 
     private MaintenanceSummary converse(DevSession session) throws InterruptedException {
-        if (file.given().filter(Documents.STANDARD_INPUT::equals).isPresent()) {
+        if (file.given().filter(CibFiles.STANDARD_INPUT::equals).isPresent()) {
             throw new Failure(
                     Failure.USAGE, "Standard input can't supply both the CIB and the commands.");
         }

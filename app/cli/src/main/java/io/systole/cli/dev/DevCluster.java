@@ -5,18 +5,18 @@ import static io.systole.control.workflow.MaintenanceRun.State.WORKING;
 import io.systole.cib.document.Element;
 import io.systole.control.balance.AutoBalance;
 import io.systole.control.balance.BalanceMove;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.execution.OperatedCluster.Event;
 import io.systole.control.text.WhyText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
-import io.systole.control.why.Reasons;
-import io.systole.control.workflow.FollowUp;
+import io.systole.control.why.PlacementExplainer;
 import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.workflow.PendingChanges;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.rehearsal.RehearsedCluster;
+import io.systole.simulated.SimulatedCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -29,17 +29,17 @@ import java.util.function.UnaryOperator;
 final class DevCluster {
     private static final Duration SOON = Duration.ofMinutes(5);
 
-    private final RehearsedCluster cluster;
+    private final SimulatedCluster cluster;
     private final InjectedFaults faults = new InjectedFaults();
     private final Set<NodeName> rebooted = new HashSet<>();
     private final OperatedCluster operated;
 
     DevCluster(Element document, long seed) {
-        cluster = new RehearsedCluster(document, RehearsedCluster.Setup.usual(seed).with(faults));
+        cluster = new SimulatedCluster(document, SimulatedCluster.Setup.usual(seed).with(faults));
         operated =
                 new OperatedCluster(
                         cluster,
-                        new RehearsedTime(cluster),
+                        new SimulatedClusterTime(cluster),
                         named -> named.orElse(Policy.CONTINUITY));
         cluster.startDaemons();
         cluster.powerOn();
@@ -55,7 +55,7 @@ final class DevCluster {
     }
 
     /// The hosts, and what really runs there.
-    RehearsedCluster cluster() {
+    SimulatedCluster cluster() {
         return cluster;
     }
 
@@ -150,14 +150,14 @@ final class DevCluster {
 
     /// Why the resource is where it is, or where it would go from here.
     String why(String resource) {
-        return WhyText.render(Reasons.why(operated.snapshot(), resource));
+        return WhyText.render(PlacementExplainer.why(operated.snapshot(), resource));
     }
 
     /// Nothing will happen soon by itself.
     boolean isAtRest() {
         return cluster.isIdle()
                 && view().isSettled()
-                && FollowUp.due(view()).isEmpty()
+                && PendingChanges.due(view()).isEmpty()
                 && dueMove().isEmpty()
                 && (isRemoteNodeBroken()
                         || hasOnlyStrays()
@@ -172,7 +172,6 @@ final class DevCluster {
     /// Then the cluster tries to reconnect forever.
     private boolean isRemoteNodeBroken() {
         return cluster.hosts().stream()
-                .anyMatch(
-                        it -> it.isBroken() && CibDocument.isRemote(cluster.document(), it.name()));
+                .anyMatch(it -> it.isBroken() && CibValues.isRemote(cluster.document(), it.name()));
     }
 }

@@ -1,9 +1,9 @@
 package io.systole.cli.dev;
 
 import io.systole.http.ApiServer;
+import io.systole.http.Authenticator;
 import io.systole.http.Listener;
 import io.systole.http.ServedCluster;
-import io.systole.http.SignIn;
 import io.systole.model.Policy;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ public final class DevServer implements AutoCloseable {
     DevServer(SharedCluster cluster, String title, int port) {
         this.cluster = cluster;
         LOG.setLevel(Level.WARNING);
-        var past = new RecentDocuments();
+        var past = new RecentCibs();
         past.add(cluster.document(), cluster.instant());
         cluster.watch(document -> past.add(document, cluster.instant()));
         server =
@@ -34,7 +34,7 @@ public final class DevServer implements AutoCloseable {
                                 title,
                                 Optional::empty),
                         List.of(new Listener.Loopback(port)),
-                        SignIn.NOBODY);
+                        Authenticator.NOBODY);
         cluster.begin();
     }
 

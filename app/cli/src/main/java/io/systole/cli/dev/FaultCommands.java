@@ -3,13 +3,13 @@ package io.systole.cli.dev;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Failure;
 import io.systole.control.edit.ResourceSettings;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
-import io.systole.rehearsal.Fault;
-import io.systole.rehearsal.Fault.Done;
-import io.systole.rehearsal.RehearsedCluster;
+import io.systole.simulated.Fault;
+import io.systole.simulated.Fault.Done;
+import io.systole.simulated.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ final class FaultCommands {
                     "repair-service VM    its service is up again",
                     "lie-migration VM     its next migration reports a failure, though the VM has arrived");
 
-    private final RehearsedCluster cluster;
+    private final SimulatedCluster cluster;
     private final InjectedFaults faults;
     private final List<String> words;
 
@@ -137,7 +137,7 @@ final class FaultCommands {
 
     private String name(int position, String kind, List<String> known) {
         if (position < words.size()) return ClusterCommand.known(kind, words.get(position), known);
-        throw new Failure(Failure.USAGE, "Which %s? %s".formatted(kind, Names.all(known)));
+        throw new Failure(Failure.USAGE, "Which %s? %s".formatted(kind, NameLookup.all(known)));
     }
 
     private int times(int position) {

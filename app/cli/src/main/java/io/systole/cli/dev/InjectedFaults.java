@@ -2,9 +2,9 @@ package io.systole.cli.dev;
 
 import io.systole.model.NodeName;
 import io.systole.model.Task;
-import io.systole.rehearsal.AgentCall;
-import io.systole.rehearsal.Fault;
-import io.systole.rehearsal.Faults;
+import io.systole.simulated.AgentCall;
+import io.systole.simulated.Fault;
+import io.systole.simulated.Faults;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.systole.cli.dev;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.control.output.AnsiColors;
-import io.systole.control.text.Names;
-import io.systole.control.text.PacemakerWords;
+import io.systole.control.text.CommandAliases;
+import io.systole.control.text.NameLookup;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import java.time.Duration;
@@ -79,7 +79,7 @@ final class Interpreter {
         if (typed.isEmpty()) return said("");
         String first = typed.getFirst();
         return switch (first) {
-            case "truth" -> new Reply.Output(ClusterPicture.of(dev, ink).lines());
+            case "truth" -> new Reply.Output(SimulatedState.of(dev, ink).lines());
             case "wait" ->
                     typed.size() == 1
                             ? new Reply.Wait()
@@ -93,9 +93,9 @@ final class Interpreter {
             case "quit", "exit" -> new Reply.Quit();
             default -> {
                 var alias =
-                        PacemakerWords.ours(first)
-                                .map(it -> PacemakerWords.explanation(first, it) + "\n");
-                yield said(alias.orElse("") + answer(PacemakerWords.translated(typed)));
+                        CommandAliases.ours(first)
+                                .map(it -> CommandAliases.explanation(first, it) + "\n");
+                yield said(alias.orElse("") + answer(CommandAliases.translated(typed)));
             }
         };
     }
@@ -112,7 +112,9 @@ final class Interpreter {
                     .inject()
                     .orElseGet(() ->
                             "There is no command '%s'. %s"
-                                    .formatted(first, Names.guess(first, words(), "Try 'help'.")));
+                                    .formatted(
+                                            first,
+                                            NameLookup.guess(first, words(), "Try 'help'.")));
         } catch (Failure failure) {
             return failure.getMessage();
         }

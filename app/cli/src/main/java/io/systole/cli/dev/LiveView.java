@@ -47,9 +47,9 @@ final class LiveView implements View {
     }
 
     private List<String> lines(DevCluster dev, String headline) {
-        var picture = ClusterPicture.of(dev, AnsiColors.ANSI);
+        var picture = SimulatedState.of(dev, AnsiColors.ANSI);
         var lines = new ArrayList<String>();
-        lines.add(AnsiColors.ANSI.strong(title) + "   " + ClusterPicture.clock(dev.now()));
+        lines.add(AnsiColors.ANSI.strong(title) + "   " + SimulatedState.clock(dev.now()));
         lines.add(headline);
         lines.add("");
         lines.addAll(picture.hosts());
@@ -62,7 +62,7 @@ final class LiveView implements View {
         int from = Math.max(0, lately.size() - newsRoom);
         for (Event event : lately.subList(from, lately.size())) {
             lines.add(
-                    AnsiColors.ANSI.faint(ClusterPicture.clock(event.at()))
+                    AnsiColors.ANSI.faint(SimulatedState.clock(event.at()))
                             + "  "
                             + event.sentence());
         }

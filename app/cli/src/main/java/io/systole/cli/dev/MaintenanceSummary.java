@@ -2,7 +2,7 @@ package io.systole.cli.dev;
 
 import io.systole.control.text.Display;
 import io.systole.control.text.WrappedText;
-import io.systole.rehearsal.ResourceCounters;
+import io.systole.simulated.ResourceCounters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

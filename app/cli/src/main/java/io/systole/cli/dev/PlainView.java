@@ -16,7 +16,7 @@ record PlainView(PrintWriter out) implements View {
 
     static String line(Event event) {
         return new WrappedText(Display.PORTABLE)
-                .labelled(ClusterPicture.clock(event.at()) + "  ", event.sentence())
+                .labelled(SimulatedState.clock(event.at()) + "  ", event.sentence())
                 .toString()
                 .stripTrailing();
     }

@@ -4,13 +4,13 @@ import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.quorum.Votes;
 import io.systole.control.report.FenceAction;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
-import io.systole.control.report.RunCommand;
+import io.systole.control.report.RunCommandState;
 import io.systole.model.NodeName;
-import io.systole.rehearsal.RehearsedCluster;
+import io.systole.simulated.SimulatedCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,14 +23,14 @@ import java.util.function.Supplier;
 
 /// A simulated cluster that other threads use while a session lets its time pass. They get their turn in the session's pauses.
 final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
-    private final RehearsedCluster cluster;
+    private final SimulatedCluster cluster;
     private final DevSession.Clock clock;
     private final ReentrantLock turn = new ReentrantLock(true);
 
     /// In real time, as the command is another process.
     private volatile Instant leaseRenewed = Instant.EPOCH;
 
-    SharedCluster(RehearsedCluster cluster, DevSession.Clock clock) {
+    SharedCluster(SimulatedCluster cluster, DevSession.Clock clock) {
         this.cluster = cluster;
         this.clock = clock;
     }
@@ -116,7 +116,7 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     }
 
     @Override
-    public HostChecks checks() {
+    public HostPrechecks checks() {
         return inTurn(cluster::checks);
     }
 
@@ -126,8 +126,8 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     }
 
     @Override
-    public RunCommand runCommand() {
-        return RunCommand.of(leaseRenewed, Instant.now());
+    public RunCommandState runCommand() {
+        return RunCommandState.of(leaseRenewed, Instant.now());
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.plan.PlanReport;
-import io.systole.control.plan.Supposition;
+import io.systole.control.plan.WhatIf;
 import io.systole.control.report.FenceAction;
 import io.systole.control.text.ImpactText;
 import io.systole.model.NodeName;
@@ -59,7 +59,7 @@ public final class FenceCommand extends ClusterCommand {
         NodeName target = host(cluster, host.given().get());
         ImpactReport impact = cluster.snapshot().scheduleWithout(target).impact();
         if (change.plan.isGiven()) {
-            var lost = new Supposition(List.of(), List.of(target), List.of());
+            var lost = new WhatIf(List.of(), List.of(target), List.of());
             print(
                     change.layout.render(
                             () -> PlanReport.of(cluster.snapshot(), lost),

@@ -8,7 +8,7 @@ import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Terminal;
 import io.systole.cli.request.ChangeOptions;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.model.NodeName;
 import java.util.List;
@@ -46,7 +46,7 @@ final class FenceConfirmCommand extends ClusterCommand {
     public Integer call() {
         var cluster = connect();
         NodeName target = host(cluster, host.given().orElseThrow());
-        if (CibDocument.isOnline(cluster.document(), target))
+        if (CibValues.isOnline(cluster.document(), target))
             throw new Failure(ExitCodes.BLOCKED, target + " is online. It is not off.");
         String risk =
                 "If %s still runs, its VMs run twice and destroy their disks.".formatted(target);

@@ -7,7 +7,7 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
-import io.systole.control.quorum.Shutdown;
+import io.systole.control.quorum.ShutdownSafety;
 import io.systole.control.report.FenceAction;
 import io.systole.control.text.ShutdownText;
 import io.systole.control.view.HostState;
@@ -39,7 +39,7 @@ final class FenceTestCommand extends ClusterCommand {
                     ExitCodes.BLOCKED,
                     "%s is not empty, so it is not fenced for a test. First: systole drain %s"
                             .formatted(target, target));
-        Shutdown shutdown = cluster.view().shutdown(target);
+        ShutdownSafety shutdown = cluster.view().shutdown(target);
         if (!shutdown.isHarmless())
             throw new Failure(
                     ExitCodes.BLOCKED,

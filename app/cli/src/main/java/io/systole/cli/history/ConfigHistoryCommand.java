@@ -2,9 +2,9 @@ package io.systole.cli.history;
 
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
-import io.systole.cli.command.Moment;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.TimeArgument;
 import io.systole.cli.render.ConfigurationTable;
 import io.systole.control.history.ConfigurationHistory;
 import java.time.ZoneId;
@@ -45,7 +45,7 @@ final class ConfigHistoryCommand extends ClusterCommand {
         ZoneId zone = ZoneId.systemDefault();
         ConfigurationHistory history =
                 PastConfigurations.since(
-                        now -> Moment.past(since.given().orElse(USUAL_TIME), now, zone),
+                        now -> TimeArgument.past(since.given().orElse(USUAL_TIME), now, zone),
                         source,
                         PastConfigurations.cluster(this));
         print(

@@ -3,10 +3,10 @@ package io.systole.cli.history;
 import io.systole.cib.document.Element;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
-import io.systole.cli.command.Moment;
 import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.TimeArgument;
 import io.systole.cli.render.HistoryText;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.history.ExplainedHistory;
 import io.systole.control.history.PastDecisions;
@@ -60,7 +60,7 @@ public final class HistoryCommand extends ClusterCommand {
     public Integer call() {
         ZoneId zone = ZoneId.systemDefault();
         PastDecisions past = source.decisions(this);
-        Instant from = Moment.past(since.given().orElse(USUAL_TIME), past.now(), zone);
+        Instant from = TimeArgument.past(since.given().orElse(USUAL_TIME), past.now(), zone);
         ExplainedHistory history =
                 past.about(
                         name.given().map(it -> concerning(it, past.document())).orElse(Set.of()),
@@ -97,7 +97,7 @@ public final class HistoryCommand extends ClusterCommand {
 
     private static void requireKnown(String name, Element document) {
         var all = new ArrayList<>(ResourceSettings.ids(document));
-        CibDocument.hosts(document).keySet().stream().map(NodeName::value).forEach(all::add);
+        CibValues.hosts(document).keySet().stream().map(NodeName::value).forEach(all::add);
         known("VM or host", name, all);
     }
 }

@@ -7,9 +7,9 @@ import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedHistory;
 import io.systole.control.history.Movement;
+import io.systole.control.history.PastCibs;
 import io.systole.control.history.PastDecision;
 import io.systole.control.history.PastDecisions;
-import io.systole.control.history.PastDocuments;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
 import io.systole.control.secret.Disclosure;
@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 /// The past out of a host's journal.
 record JournalHistory(
         Path directory,
-        PastDocuments journal,
+        PastCibs journal,
         Disclosure disclosure,
         Supplier<Reported<List<PastFencing>>> fencer)
         implements PastDecisions {
@@ -40,7 +40,7 @@ record JournalHistory(
 
     @FunctionalInterface
     private interface Reader<T> {
-        T read(PastDocuments journal) throws IOException;
+        T read(PastCibs journal) throws IOException;
     }
 
     @Override

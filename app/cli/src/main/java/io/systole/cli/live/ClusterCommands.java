@@ -15,10 +15,10 @@ import io.systole.cli.request.CheckCommand;
 import io.systole.cli.request.CleanupCommand;
 import io.systole.cli.request.DrainCommand;
 import io.systole.cli.request.MigrateCommand;
+import io.systole.cli.request.PinCommand;
 import io.systole.cli.request.ResourceCommand;
 import io.systole.cli.request.UndrainCommand;
 import io.systole.cli.request.WaitCommand;
-import io.systole.cli.request.WishCommand;
 import io.systole.cli.status.DoctorCommand;
 import io.systole.cli.status.StatusCommand;
 import io.systole.cli.status.WhyCommand;
@@ -101,8 +101,8 @@ public final class ClusterCommands {
                                         "  systole restart web")
                                 .command());
         commands.put("cleanup", () -> new CleanupCommand(access).command());
-        commands.put("pin", () -> WishCommand.pin(access).command());
-        commands.put("avoid", () -> WishCommand.avoid(access).command());
+        commands.put("pin", () -> PinCommand.pin(access).command());
+        commands.put("avoid", () -> PinCommand.avoid(access).command());
         commands.put(
                 "unpin",
                 () ->

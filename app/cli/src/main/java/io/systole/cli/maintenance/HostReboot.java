@@ -2,9 +2,9 @@ package io.systole.cli.maintenance;
 
 import io.systole.cib.document.Element;
 import io.systole.cli.request.RequestExecution;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.execution.OperatedCluster;
-import io.systole.control.quorum.Shutdown;
+import io.systole.control.quorum.ShutdownSafety;
 import io.systole.control.report.Reported;
 import io.systole.control.request.Progress;
 import io.systole.control.text.ShutdownText;
@@ -69,7 +69,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
             return Optional.empty();
         }
         // Another host may have been lost during the work.
-        Shutdown shutdown = cluster.view().shutdown(host);
+        ShutdownSafety shutdown = cluster.view().shutdown(host);
         if (!shutdown.isHarmless())
             return HostWork.failed(
                     "%s was not rebooted. %s"
@@ -107,8 +107,8 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
 
     private boolean isLeaving(ClusterView view, String boot) {
         Element document = view.document();
-        return !CibDocument.isOnline(document, host)
-                || CibDocument.isShuttingDown(document, host)
+        return !CibValues.isOnline(document, host)
+                || CibValues.isShuttingDown(document, host)
                 || MaintenanceRun.hasRebooted(view.snapshot(), host, boot);
     }
 }

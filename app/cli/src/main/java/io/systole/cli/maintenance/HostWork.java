@@ -3,7 +3,7 @@ package io.systole.cli.maintenance;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Terminal;
 import io.systole.control.workflow.MaintenanceRun.Remark;
-import io.systole.control.workflow.RunTerms;
+import io.systole.control.workflow.RunOptions;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.util.Optional;
@@ -31,8 +31,8 @@ record HostWork(Optional<String> command, boolean reboots) {
         return new HostWork(command, reboots);
     }
 
-    RunTerms terms(boolean hasCommand) {
-        return new RunTerms(reboots, command.isPresent(), hasCommand);
+    RunOptions terms(boolean hasCommand) {
+        return new RunOptions(reboots, command.isPresent(), hasCommand);
     }
 
     /// The command that continues a run with this work.

@@ -7,7 +7,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.MaintenanceRequests.Action;
 import io.systole.control.plan.RunPlan;
@@ -60,7 +60,7 @@ final class MaintenanceActionCommand extends ClusterCommand {
         out().println("The run afterwards:");
         run.forEach(
                 (host, state) -> out().println("  " + MaintenanceText.host(after, host, state)));
-        boolean isChange = !CibDocument.isSame(change.before().document(), after.document());
+        boolean isChange = !CibValues.isSame(change.before().document(), after.document());
         int exitCode = isChange ? ExitCodes.LIVE : CommandLine.ExitCode.OK;
         if (action == Action.SKIP && isChange) {
             print(change.text(display.display()));

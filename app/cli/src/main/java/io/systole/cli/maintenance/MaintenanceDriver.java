@@ -6,7 +6,7 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.InterruptMessage;
 import io.systole.cli.request.RequestExecution;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.plan.RunPlan;
@@ -20,7 +20,7 @@ import io.systole.control.workflow.LiveReturn;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.MaintenanceRun.Remark;
 import io.systole.control.workflow.MaintenanceRun.State;
-import io.systole.control.workflow.RunTerms;
+import io.systole.control.workflow.RunOptions;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +59,7 @@ final class MaintenanceDriver {
     }
 
     /// @param request begins or resumes the run, and returns why it was refused, if it was
-    int drive(RunPlan accepted, BiFunction<RunPlan, RunTerms, Optional<String>> request)
+    int drive(RunPlan accepted, BiFunction<RunPlan, RunOptions, Optional<String>> request)
             throws InterruptedException {
         Instant latest = options.latest(cluster.now());
         cluster.cluster().checkMayChange();
@@ -176,7 +176,7 @@ final class MaintenanceDriver {
     }
 
     private Progress untilWork(ClusterView view) {
-        if (!RunTerms.pausedFor(view.document()).isEmpty()) return new Progress.Done("");
+        if (!RunOptions.pausedFor(view.document()).isEmpty()) return new Progress.Done("");
         var run = MaintenanceRun.of(view.document());
         Optional<NodeName> current = MaintenanceRun.current(view.document());
         Optional<NodeName> needed =
@@ -221,7 +221,7 @@ final class MaintenanceDriver {
                                     .formatted(host)
                             : MaintenanceText.notBack(view.document(), host, Optional.of(waited)));
         }
-        return CibDocument.hasJoined(view.document(), host)
+        return CibValues.hasJoined(view.document(), host)
                 ? new Progress.Done("")
                 : new Progress.UnderWay(host + " is not in the cluster yet.");
     }

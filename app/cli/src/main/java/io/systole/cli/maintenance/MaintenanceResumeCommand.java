@@ -10,7 +10,7 @@ import io.systole.cli.request.RequestExecution;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.plan.RunPlan;
 import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.workflow.RunTerms;
+import io.systole.control.workflow.RunOptions;
 import picocli.CommandLine;
 
 /// `systole maintenance resume`: continues a run that was paused or interrupted.
@@ -33,7 +33,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
         var cluster = connect();
         var execution = new RequestExecution(cluster, change, this);
         var requests = new MaintenanceRequests(cluster, change.reason.given());
-        RunTerms terms = RunTerms.of(cluster.document());
+        RunOptions terms = RunOptions.of(cluster.document());
         boolean reboots = reboot.isGiven() || terms.reboots();
         var hostWork =
                 change.noWait.isGiven() || change.plan.isGiven()

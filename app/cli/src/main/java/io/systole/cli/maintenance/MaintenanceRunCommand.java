@@ -12,7 +12,7 @@ import io.systole.cli.request.RequestExecution;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.plan.RunPlan;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.Reported;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.model.NodeName;
@@ -115,7 +115,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
     }
 
     private static void requireBootIds(OperatedCluster cluster, List<NodeName> names) {
-        HostChecks checks = cluster.cluster().checks();
+        HostPrechecks checks = cluster.cluster().checks();
         for (NodeName host : names)
             if (checks.boot(host).isEmpty())
                 throw new Failure(

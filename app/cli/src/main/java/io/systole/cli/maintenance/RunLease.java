@@ -1,7 +1,7 @@
 package io.systole.cli.maintenance;
 
 import io.systole.control.Cluster;
-import io.systole.control.report.RunCommand;
+import io.systole.control.report.RunCommandState;
 
 /// Lets the cluster know that the command of a maintenance run is alive. If the command is killed, the lease expires.
 final class RunLease implements AutoCloseable {
@@ -24,7 +24,7 @@ final class RunLease implements AutoCloseable {
     private void keepRenewing() {
         try {
             while (true) {
-                Thread.sleep(RunCommand.RENEWAL);
+                Thread.sleep(RunCommandState.RENEWAL);
                 renew();
             }
         } catch (InterruptedException closed) {

@@ -13,7 +13,7 @@ import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.ScorePart;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
-import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Consequences;
 import io.systole.simulator.remedy.Fix;
 import java.util.LinkedHashMap;
@@ -26,7 +26,7 @@ import java.util.Optional;
 final class AnswersJson {
     private AnswersJson() {}
 
-    static Map<String, Object> why(Advised<Why> advised) {
+    static Map<String, Object> why(AdvisedAnswer<Why> advised) {
         Why why = advised.answer();
         var map = new LinkedHashMap<String, Object>();
         map.put("resource", why.resource());
@@ -38,7 +38,7 @@ final class AnswersJson {
         return map;
     }
 
-    static Map<String, Object> whyNot(Advised<WhyNot> advised) {
+    static Map<String, Object> whyNot(AdvisedAnswer<WhyNot> advised) {
         WhyNot whyNot = advised.answer();
         var map = new LinkedHashMap<String, Object>();
         map.put("resource", whyNot.resource());

@@ -1,11 +1,11 @@
 package io.systole.cli.render;
 
-import io.systole.control.checkup.Finding;
+import io.systole.control.diagnosis.Finding;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
-import io.systole.simulator.audit.Trial;
+import io.systole.simulator.audit.EventImpact;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,14 +49,16 @@ public final class AuditJson {
         return map;
     }
 
-    private static Map<String, Object> trial(Trial trial, Audit audit) {
+    private static Map<String, Object> trial(EventImpact trial, Audit audit) {
         var map = new LinkedHashMap<String, Object>();
         map.put("event", trial.event());
         map.put("host", trial.host());
         map.put("policy", trial.policy());
         map.put("interrupted", trial.outages().stream().map(Outage::resource).toList());
         map.put("needlessly", audit.avoidable(trial).stream().map(Outage::resource).toList());
-        map.put("unpromoted", trial.unpromoted().stream().map(Trial.Unpromoted::resource).toList());
+        map.put(
+                "unpromoted",
+                trial.unpromoted().stream().map(EventImpact.Unpromoted::resource).toList());
         map.put("stays", trial.stays().stream().map(HeldResource::resource).toList());
         return map;
     }

@@ -1,6 +1,6 @@
 package io.systole.cli.render;
 
-import io.systole.control.checkup.Finding;
+import io.systole.control.diagnosis.Finding;
 import io.systole.control.output.Columns;
 import io.systole.control.text.AuditProblem;
 import io.systole.control.text.Display;
@@ -9,8 +9,8 @@ import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.simulator.audit.Audit;
+import io.systole.simulator.audit.EventImpact;
 import io.systole.simulator.audit.HostScenario;
-import io.systole.simulator.audit.Trial;
 import io.systole.simulator.remedy.Fix;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ public final class AuditText {
         List<AuditProblem> problems = AuditProblem.of(audit.findings());
         text.paragraph(verdict(audit, dangers, problems));
         int number = 0;
-        for (Finding danger : dangers) CheckupText.add(text, ++number, danger, display);
+        for (Finding danger : dangers) DiagnosisText.add(text, ++number, danger, display);
         if (!dangers.isEmpty()) text.verbatim("\n");
         if (audit.trials().isEmpty() && audit.absent().isEmpty())
             return text.paragraph(
@@ -86,14 +86,14 @@ public final class AuditText {
 
     /// None if `continuity` would keep a host from being emptied in their place.
     private static int prevented(Audit audit) {
-        return count(audit, Policy.CONTINUITY, Trial::stays)
-                        > count(audit, audit.policy(), Trial::stays)
+        return count(audit, Policy.CONTINUITY, EventImpact::stays)
+                        > count(audit, audit.policy(), EventImpact::stays)
                 ? 0
-                : count(audit, audit.policy(), Trial::surprises)
-                        - count(audit, Policy.CONTINUITY, Trial::surprises);
+                : count(audit, audit.policy(), EventImpact::surprises)
+                        - count(audit, Policy.CONTINUITY, EventImpact::surprises);
     }
 
-    private static int count(Audit audit, Policy policy, Function<Trial, List<?>> what) {
+    private static int count(Audit audit, Policy policy, Function<EventImpact, List<?>> what) {
         return audit.trials().stream()
                 .filter(it -> it.policy() == policy)
                 .mapToInt(it -> what.apply(it).size())
@@ -121,7 +121,7 @@ public final class AuditText {
     private static String table(Audit audit, Policy policy) {
         var rows = new LinkedHashMap<NodeName, List<String>>();
         for (HostScenario event : HostScenario.values())
-            for (Trial trial : audit.trials(event, policy))
+            for (EventImpact trial : audit.trials(event, policy))
                 rows.computeIfAbsent(trial.host(), it -> new ArrayList<>(List.of(it.value())))
                         .add(cell(trial, audit.avoidable(trial).size()));
         return Columns.of(
@@ -131,7 +131,7 @@ public final class AuditText {
                         .toList());
     }
 
-    private static String cell(Trial trial, int avoidable) {
+    private static String cell(EventImpact trial, int avoidable) {
         var parts = new ArrayList<String>();
         int all = trial.outages().size();
         if (all > 0) parts.add(all + (all == 1 ? " outage" : " outages"));

@@ -2,16 +2,16 @@ package io.systole.cli.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.secret.Secrets;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.command.Failure;
-import io.systole.cli.files.DocumentSearch;
-import io.systole.cli.files.Documents;
+import io.systole.cli.files.CibFileSearch;
+import io.systole.cli.files.CibFiles;
 import io.systole.control.execution.OperatedCluster;
-import io.systole.control.secret.MaskedDocument;
+import io.systole.control.secret.CibMasking;
 import io.systole.http.json.Json;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
@@ -134,7 +134,7 @@ final class ReportCollector {
     private List<Path> latestInputs(int count) {
         Path directory = root.resolve(INPUTS);
         try (var files = Files.list(directory)) {
-            return files.filter(it -> DocumentSearch.isSavedInput(it.toString()))
+            return files.filter(it -> CibFileSearch.isSavedInput(it.toString()))
                     .sorted(
                             Comparator.comparingLong((Path it) -> it.toFile().lastModified())
                                     .reversed())
@@ -150,7 +150,7 @@ final class ReportCollector {
     /// What can't be read can't be masked, and so is left out. The reader's message might quote it.
     private void addFile(Path file, String name) throws IOException {
         try {
-            var cib = Documents.read(file.toString(), new PrintWriter(Writer.nullWriter())).cib();
+            var cib = CibFiles.read(file.toString(), new PrintWriter(Writer.nullWriter())).cib();
             add(name, cib.root(), cib.executionDate().orElseGet(Instant::now));
         } catch (Failure unreadable) {
             missing.add(file + ": it can't be read as a CIB");
@@ -165,7 +165,7 @@ final class ReportCollector {
         }
         try {
             archive.add(
-                    name, CibWriter.write(MaskedDocument.of(Edit.withoutComments(document), now)));
+                    name, CibWriter.write(CibMasking.of(TreeEdit.withoutComments(document), now)));
         } catch (RuntimeException bug) {
             // The fault that is to be reported may be this very one.
             missing.add(

@@ -8,7 +8,7 @@ import io.systole.control.balance.BalanceMove;
 import io.systole.control.balance.BalancePlan;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.execution.OperatedCluster;
-import io.systole.control.load.Loads;
+import io.systole.control.load.ClusterLoad;
 import io.systole.control.request.Progress;
 import io.systole.control.view.ClusterView;
 import java.time.Instant;
@@ -48,7 +48,10 @@ public final class BalanceCommand extends ClusterCommand {
         int exitCode = move(cluster, execution, plan, made);
         return finish(
                 new BalancePlan(
-                        made, plan.notes(), plan.before(), Loads.of(cluster.snapshot()).loads()),
+                        made,
+                        plan.notes(),
+                        plan.before(),
+                        ClusterLoad.of(cluster.snapshot()).loads()),
                 exitCode);
     }
 

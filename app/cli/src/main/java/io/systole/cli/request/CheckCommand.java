@@ -9,7 +9,7 @@ import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.definition.DomainHosts;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.report.Reported;
 import io.systole.control.request.CheckService;
@@ -91,7 +91,7 @@ public final class CheckCommand extends ClusterCommand {
     private static void requireScriptOnRemoteNode(OperatedCluster cluster, String name) {
         var read = List.of(new DomainHosts.Call(DomainHosts.Verb.READ, ServiceCheck.SCRIPT));
         for (NodeName host : ActiveOnHost.hosts(cluster.document(), name))
-            if (CibDocument.isRemote(cluster.document(), host)
+            if (CibValues.isRemote(cluster.document(), host)
                     && cluster.cluster()
                             .domainHosts()
                             .filter(DomainHosts::isAllowed)

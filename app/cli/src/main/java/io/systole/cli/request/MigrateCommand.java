@@ -10,7 +10,7 @@ import io.systole.control.request.BestHost;
 import io.systole.control.request.RelocateResource;
 import io.systole.control.request.Request;
 import io.systole.control.request.Request.MigrateResource;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.model.NodeName;
 import java.util.function.BiFunction;
 
@@ -59,7 +59,7 @@ public final class MigrateCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         var cluster = connect();
-        String name = vm(cluster, resource, host, Names.movable(cluster.document()));
+        String name = vm(cluster, resource, host, NameLookup.movable(cluster.document()));
         return new RequestExecution(cluster, change, this)
                 .run(
                         host.given()

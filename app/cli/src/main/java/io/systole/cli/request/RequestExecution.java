@@ -7,10 +7,10 @@ import io.systole.cli.command.Terminal;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.execution.OperatedCluster.Event;
 import io.systole.control.execution.ProgressWatcher;
-import io.systole.control.execution.Submission;
-import io.systole.control.execution.Submission.Checked;
+import io.systole.control.execution.RequestSubmission;
+import io.systole.control.execution.RequestSubmission.Checked;
 import io.systole.control.plan.PlanReport;
-import io.systole.control.plan.Supposition;
+import io.systole.control.plan.WhatIf;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /// Carries out a request: shows the plan, asks before an outage, changes the cluster, and reports until the request is complete.
-public final class RequestExecution implements Submission.Requester {
+public final class RequestExecution implements RequestSubmission.Requester {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     private final OperatedCluster cluster;
@@ -76,7 +76,7 @@ public final class RequestExecution implements Submission.Requester {
         if (objection.isEmpty()) {
             if (!isReady(request, latest))
                 throw new Failure(Failure.TIMEOUT, "Timed out. Nothing has been changed.");
-            Submission.submit(cluster, request, options.reason.given(), this)
+            RequestSubmission.submit(cluster, request, options.reason.given(), this)
                     .ifPresent(RequestExecution::fail);
         }
         steps.afterChange();
@@ -100,7 +100,7 @@ public final class RequestExecution implements Submission.Requester {
         refusal.map(it -> request.besidePlan(plan, it)).ifPresent(this::print);
         answer.print(
                 options.layout.render(
-                        () -> PlanReport.of(plan.before(), Supposition.of(request)),
+                        () -> PlanReport.of(plan.before(), WhatIf.of(request)),
                         () -> plan.text(request, display)));
         answer.flush();
         return refusal.isPresent() ? ExitCodes.BLOCKED : ExitCodes.of(plan.verdict());
@@ -146,7 +146,7 @@ public final class RequestExecution implements Submission.Requester {
         return options.isForced();
     }
 
-    private static void fail(Submission.Rejection rejection) {
+    private static void fail(RequestSubmission.Rejection rejection) {
         String why = rejection.sentence();
         throw switch (rejection.kind()) {
             case HOPELESS -> new Failure(ExitCodes.BLOCKED, why + "\nNothing has been changed.");

@@ -5,7 +5,7 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.request.Request;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import java.util.List;
 import java.util.function.Function;
 
@@ -32,7 +32,10 @@ public final class ResourceCommand extends ClusterCommand {
     public Integer call() throws InterruptedException {
         var cluster = connect();
         String name =
-                vm(cluster, resource.given().orElseThrow(), Names.startable(cluster.document()));
+                vm(
+                        cluster,
+                        resource.given().orElseThrow(),
+                        NameLookup.startable(cluster.document()));
         return new RequestExecution(cluster, change, this)
                 .run(request.apply(name).madeIn(cluster.document()));
     }

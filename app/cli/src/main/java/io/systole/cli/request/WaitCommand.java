@@ -7,7 +7,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.OutputFormat;
-import io.systole.control.execution.Rest;
+import io.systole.control.execution.IdleWait;
 import io.systole.control.status.ClusterProblem;
 import io.systole.control.text.Display;
 import java.util.List;
@@ -41,8 +41,8 @@ public final class WaitCommand extends ClusterCommand {
     public Integer call() throws InterruptedException {
         var cluster = connect();
         Display words = display.display();
-        Rest rest =
-                Rest.await(
+        IdleWait rest =
+                IdleWait.await(
                         cluster,
                         ChangeOptions.latest(timeout, cluster.now()),
                         access()::isIdle,
@@ -58,7 +58,7 @@ public final class WaitCommand extends ClusterCommand {
                 .orElse(CommandLine.ExitCode.OK);
     }
 
-    private static String text(Rest rest) {
+    private static String text(IdleWait rest) {
         if (rest.waitingFor().isPresent()) return "Timed out. " + rest.waitingFor().get();
         return rest.troubles().isEmpty()
                 ? "The cluster is at rest."

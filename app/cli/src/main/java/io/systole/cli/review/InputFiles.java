@@ -5,10 +5,10 @@ import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.ProgressBar;
-import io.systole.cli.files.DocumentSearch;
-import io.systole.cli.files.Documents;
-import io.systole.cli.files.Found;
-import io.systole.control.edit.CibDocument;
+import io.systole.cli.files.CibFileSearch;
+import io.systole.cli.files.CibFiles;
+import io.systole.cli.files.SearchResult;
+import io.systole.control.edit.CibValues;
 import io.systole.control.review.SavedInput;
 import io.systole.model.Limits;
 import io.systole.model.NaturalOrder;
@@ -65,7 +65,7 @@ final class InputFiles {
     private final Limits limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
     private final List<Head> inputs = new ArrayList<>();
     private final List<Head> others = new ArrayList<>();
-    private final Map<String, Found.Text> held = new HashMap<>();
+    private final Map<String, SearchResult.Text> held = new HashMap<>();
     private final int mostHeld;
     private final Consumer<InputProblem> flaws;
     private final ProgressBar progress;
@@ -78,7 +78,7 @@ final class InputFiles {
         this.progress = progress;
         try (var work = new OrderedWork<Read<Head>>(read -> take(read).ifPresent(this::note))) {
             for (Path source : sources)
-                new DocumentSearch(limits, _ -> true, found -> work.add(head(source, found)))
+                new CibFileSearch(limits, _ -> true, found -> work.add(head(source, found)))
                         .leavingInputsCompressed()
                         .search(source);
             work.finish();
@@ -108,8 +108,8 @@ final class InputFiles {
                 .sorted(Comparator.comparing(Head::version).reversed())
                 .flatMap(head -> take(reading(List.of(head)).get()).stream())
                 .filter(it ->
-                        CibDocument.coordinator(it.document()).isPresent()
-                                && CibDocument.isAnyHostOnline(it.document()))
+                        CibValues.coordinator(it.document()).isPresent()
+                                && CibValues.isAnyHostOnline(it.document()))
                 .findFirst()
                 .map(it ->
                         new SavedInput(
@@ -129,10 +129,10 @@ final class InputFiles {
         if (inputs.size() % DRAWING == 0) progress.show("Looking for inputs: " + inputs.size());
     }
 
-    private Supplier<Read<Head>> head(Path source, Found found) {
-        if (found instanceof Found.Unreadable(var name, var why))
+    private Supplier<Read<Head>> head(Path source, SearchResult found) {
+        if (found instanceof SearchResult.Unreadable(var name, var why))
             return () -> Read.damaged(name, why);
-        var file = (Found.Text) found;
+        var file = (SearchResult.Text) found;
         int size = new File(file.name()).isFile() ? 0 : file.bytes().length;
         seenBytes += size;
         if (size > 0 && seenBytes <= mostHeld) held.put(file.name(), file);
@@ -149,14 +149,14 @@ final class InputFiles {
     }
 
     /// Old versions of Pacemaker don't note the time.
-    private Optional<Instant> savedAt(Found.Text file, Element root) {
+    private Optional<Instant> savedAt(SearchResult.Text file, Element root) {
         var noted = time(root, "execution-date");
-        if (noted.isPresent() || !DocumentSearch.isSavedInput(file.name())) return noted;
+        if (noted.isPresent() || !CibFileSearch.isSavedInput(file.name())) return noted;
         return Optional.of(
                 document(file).value().map(InputFiles::lastOperation).orElse(Instant.EPOCH));
     }
 
-    private Read<Element> root(Found.Text file) {
+    private Read<Element> root(SearchResult.Text file) {
         var head =
                 unpacked(
                                 file.name(),
@@ -175,7 +175,7 @@ final class InputFiles {
     private Supplier<Read<SavedInput>> reading(List<Head> next) {
         Head head = next.getFirst();
         if (head.heldSize() > 0 && !held.containsKey(head.name())) hold(next);
-        Found.Text file = held.get(head.name());
+        SearchResult.Text file = held.get(head.name());
         return () ->
                 (file != null
                                 ? document(file)
@@ -204,17 +204,17 @@ final class InputFiles {
             sources.add(head.source());
         }
         var search =
-                new DocumentSearch(
+                new CibFileSearch(
                         limits,
-                        name -> names.contains(name) || !DocumentSearch.isSavedInput(name),
+                        name -> names.contains(name) || !CibFileSearch.isSavedInput(name),
                         found -> {
-                            if (found instanceof Found.Text file && names.contains(file.name()))
-                                held.put(file.name(), file);
+                            if (found instanceof SearchResult.Text file
+                                    && names.contains(file.name())) held.put(file.name(), file);
                         });
         sources.forEach(search.leavingInputsCompressed()::search);
     }
 
-    private Read<Element> document(Found.Text file) {
+    private Read<Element> document(SearchResult.Text file) {
         return unpacked(
                         file.name(),
                         search ->
@@ -222,20 +222,20 @@ final class InputFiles {
                 .then(this::parsed);
     }
 
-    private Read<Found.Text> unpacked(String name, Consumer<DocumentSearch> how) {
-        var found = new ArrayList<Found>();
-        how.accept(new DocumentSearch(limits, _ -> false, found::add));
+    private Read<SearchResult.Text> unpacked(String name, Consumer<CibFileSearch> how) {
+        var found = new ArrayList<SearchResult>();
+        how.accept(new CibFileSearch(limits, _ -> false, found::add));
         if (found.isEmpty()) return Read.damaged(name, "it contains no CIB");
         return switch (found.getFirst()) {
-            case Found.Text text ->
+            case SearchResult.Text text ->
                     text.bytes().length == 0 ? Read.damaged(name, "it is empty") : Read.of(text);
-            case Found.Unreadable(_, var why) -> Read.damaged(name, why);
+            case SearchResult.Unreadable(_, var why) -> Read.damaged(name, why);
         };
     }
 
-    private Read<Element> parsed(Found.Text text) {
+    private Read<Element> parsed(SearchResult.Text text) {
         try {
-            return Read.of(Documents.parse(text, limits, new PrintWriter(Writer.nullWriter())));
+            return Read.of(CibFiles.parse(text, limits, new PrintWriter(Writer.nullWriter())));
         } catch (Failure refused) {
             return new Read<>(
                     Optional.empty(),

@@ -1,7 +1,7 @@
 package io.systole.cli.review;
 
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.review.SavedInput;
 import io.systole.model.NodeName;
 import java.time.Instant;
@@ -34,11 +34,11 @@ final class InputSequence {
     private final Map<Series, Numbered> latest = new HashMap<>();
     private final Set<NodeName> coordinators = new HashSet<>();
     private final Consumer<InputProblem> flaws;
-    private final ReviewWords words;
+    private final ReviewSentences words;
     private Optional<SavedInput> last = Optional.empty();
     private boolean isOutOfOrder;
 
-    InputSequence(Consumer<InputProblem> flaws, ReviewWords words) {
+    InputSequence(Consumer<InputProblem> flaws, ReviewSentences words) {
         this.flaws = flaws;
         this.words = words;
     }
@@ -52,7 +52,7 @@ final class InputSequence {
         if (last.filter(it -> isCopy(it, input)).isPresent()) return Position.COPY;
         last.ifPresent(before -> checkOrder(before, input));
         last = Optional.of(input);
-        CibDocument.coordinator(input.document()).ifPresent(coordinators::add);
+        CibValues.coordinator(input.document()).ifPresent(coordinators::add);
         gap.ifPresent(flaws);
         return gap.isPresent() ? Position.AFTER_GAP : Position.NEXT;
     }
@@ -61,7 +61,7 @@ final class InputSequence {
     Optional<InputProblem> hostsWithoutInputs() {
         var hosts =
                 last.stream()
-                        .flatMap(it -> CibDocument.clusterNodes(it.document()).keySet().stream())
+                        .flatMap(it -> CibValues.clusterNodes(it.document()).keySet().stream())
                         .filter(host -> !coordinators.contains(host))
                         .map(NodeName::value)
                         .toList();

@@ -7,7 +7,7 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.command.OutputFormat;
 import io.systole.cli.command.ProgressBar;
-import io.systole.cli.files.Documents;
+import io.systole.cli.files.CibFiles;
 import io.systole.control.review.Review;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ public final class ReviewCommand extends Command {
 
     @Override
     public Integer call() {
-        var words = new ReviewWords(ZoneId.systemDefault());
+        var words = new ReviewSentences(ZoneId.systemDefault());
         ReviewReport report = anonymous.isGiven() ? read(words).anonymous() : read(words);
         var text = new ReviewText(words);
         print(
@@ -76,8 +76,8 @@ public final class ReviewCommand extends Command {
                         .map(number -> one(report.review(), number, text))
                         .orElseGet(() ->
                                 layout.render(
-                                        () -> ReviewData.of(report), () -> text.all(report))));
-        html.given().ifPresent(file -> Documents.write(file, new ReviewPage(words).of(report)));
+                                        () -> ReviewJson.of(report), () -> text.all(report))));
+        html.given().ifPresent(file -> CibFiles.write(file, new ReviewPage(words).of(report)));
         return CommandLine.ExitCode.OK;
     }
 
@@ -89,10 +89,10 @@ public final class ReviewCommand extends Command {
                     "There is no interruption %d: these inputs show %d."
                             .formatted(number, all.size()));
         return layout.render(
-                () -> ReviewData.row(review, number), () -> text.one(all.get(number - 1)));
+                () -> ReviewJson.row(review, number), () -> text.one(all.get(number - 1)));
     }
 
-    private ReviewReport read(ReviewWords words) {
+    private ReviewReport read(ReviewSentences words) {
         List<String> names =
                 sources.given().isEmpty() ? List.of(DEFAULT_DIRECTORY) : sources.given();
         if (names.contains("")) throw new Failure(Failure.NO_INPUT, "The file name is empty.");

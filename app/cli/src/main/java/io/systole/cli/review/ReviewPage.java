@@ -3,7 +3,7 @@ package io.systole.cli.review;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import io.systole.control.review.Diagnosis;
+import io.systole.control.review.InterruptionAssessment;
 import io.systole.control.review.PastInterruption;
 import io.systole.control.review.Review;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A review as one file in the style of the web page. It has no script and loads nothing, so it can go by mail.
-record ReviewPage(ReviewWords words) {
+record ReviewPage(ReviewSentences words) {
     private static final int MOST_EPISODES = 30;
 
     String of(ReviewReport report) {
@@ -37,15 +37,18 @@ record ReviewPage(ReviewWords words) {
                         """,
                         new Markup(style()),
                         words.period(review),
-                        ReviewWords.headline(review),
-                        paragraphs(ReviewWords.outlook(review)),
+                        ReviewSentences.headline(review),
+                        paragraphs(ReviewSentences.outlook(review)),
                         overview(review),
                         Markup.each(
-                                ReviewWords.sections(review), section -> table(review, section)),
+                                ReviewSentences.sections(review),
+                                section -> table(review, section)),
                         episodes(review),
                         paragraphs(
-                                report.comparison().map(ReviewWords::comparison).orElse(List.of())),
-                        paragraphs(ReviewWords.remarks(report)))
+                                report.comparison()
+                                        .map(ReviewSentences::comparison)
+                                        .orElse(List.of())),
+                        paragraphs(ReviewSentences.remarks(report)))
                 .source();
     }
 
@@ -55,7 +58,7 @@ record ReviewPage(ReviewWords words) {
 
     private Markup overview(Review review) {
         var kinds =
-                Stream.of(Diagnosis.Kind.values())
+                Stream.of(InterruptionAssessment.Kind.values())
                         .filter(kind -> !review.happened(kind).isEmpty())
                         .toList();
         return Markup.of(
@@ -66,7 +69,7 @@ record ReviewPage(ReviewWords words) {
                                 Markup.of(
                                         "<span class='{}'>{}</span>",
                                         Timeline.look(kind),
-                                        ReviewWords.title(kind))),
+                                        ReviewSentences.title(kind))),
                 new Timeline(words, review).whole());
     }
 
@@ -82,7 +85,7 @@ record ReviewPage(ReviewWords words) {
                         timeline::episode));
     }
 
-    private Markup table(Review review, ReviewWords.Section section) {
+    private Markup table(Review review, ReviewSentences.Section section) {
         return Markup.of(
                 """
                 <section><h2>{}: {}</h2><div class="scroll" tabindex="0"><table><thead><tr><th>N</th><th>When</th><th>Resource</th>
@@ -103,18 +106,18 @@ record ReviewPage(ReviewWords words) {
                 number,
                 words.time(it.began()),
                 it.resource(),
-                ReviewWords.length(it),
+                ReviewSentences.length(it),
                 what(it),
                 it.diagnosis().continuity().spares() ? "spared" : "dim",
-                ReviewWords.alternative(it));
+                ReviewSentences.alternative(it));
     }
 
     private static Markup what(PastInterruption it) {
-        Diagnosis diagnosis = it.diagnosis();
-        if (diagnosis.input().isEmpty()) return Markup.of("{}", ReviewWords.what(it));
+        InterruptionAssessment diagnosis = it.diagnosis();
+        if (diagnosis.input().isEmpty()) return Markup.of("{}", ReviewSentences.what(it));
         return Markup.of(
                 "<details><summary>{}</summary>{}<p>{}</p></details>",
-                ReviewWords.what(it),
+                ReviewSentences.what(it),
                 Markup.each(
                         diagnosis.because(),
                         line ->

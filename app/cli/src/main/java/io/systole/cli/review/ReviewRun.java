@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.ProgressBar;
 import io.systole.control.review.Review;
-import io.systole.control.review.ReviewPass;
+import io.systole.control.review.ReviewBuilder;
 import io.systole.control.review.SavedInput;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -19,10 +19,10 @@ final class ReviewRun {
     private final Set<InputProblem> flaws = new LinkedHashSet<>();
     private final InputSequence sequence;
     private final Optional<StockComparison> comparison;
-    private @Nullable ReviewPass pass;
+    private @Nullable ReviewBuilder pass;
     private int copies;
 
-    ReviewRun(ReviewWords words, Optional<StockComparison> comparison) {
+    ReviewRun(ReviewSentences words, Optional<StockComparison> comparison) {
         this.sequence = new InputSequence(flaws::add, words);
         this.comparison = comparison;
     }
@@ -44,14 +44,14 @@ final class ReviewRun {
             return;
         }
         comparison.ifPresent(it -> it.add(input));
-        if (pass == null) pass = new ReviewPass(input);
+        if (pass == null) pass = new ReviewBuilder(input);
         else pass.add(input, position == InputSequence.Position.AFTER_GAP);
     }
 
     private Failure nothingIn(List<Path> sources) {
         return new Failure(
                 Failure.NO_INPUT,
-                ReviewText.lines(ReviewWords.flaws(List.copyOf(flaws)))
+                ReviewText.lines(ReviewSentences.flaws(List.copyOf(flaws)))
                         + "No saved input (pe-input-N.bz2) could be read in %s. Each host that has been the DC has them in %s, readable by root."
                                 .formatted(
                                         sources.stream().map(Path::toString).collect(joining(", ")),

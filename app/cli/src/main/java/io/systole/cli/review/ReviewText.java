@@ -2,7 +2,7 @@ package io.systole.cli.review;
 
 import io.systole.cli.command.DisplayOptions;
 import io.systole.control.output.Columns;
-import io.systole.control.review.Diagnosis;
+import io.systole.control.review.InterruptionAssessment;
 import io.systole.control.review.PastInterruption;
 import io.systole.control.review.Review;
 import io.systole.control.text.WrappedText;
@@ -12,17 +12,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A review for the terminal.
-record ReviewText(ReviewWords words) {
+record ReviewText(ReviewSentences words) {
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
     String all(ReviewReport report) {
         Review review = report.review();
-        var head = new ArrayList<>(List.of(words.period(review), ReviewWords.headline(review)));
-        head.addAll(ReviewWords.outlook(review));
+        var head = new ArrayList<>(List.of(words.period(review), ReviewSentences.headline(review)));
+        head.addAll(ReviewSentences.outlook(review));
         var parts = new ArrayList<>(List.of(lines(head)));
-        for (var section : ReviewWords.sections(review)) parts.add(table(review, section));
-        parts.add(lines(ReviewWords.remarks(report)));
-        report.comparison().ifPresent(it -> parts.add(lines(ReviewWords.comparison(it))));
+        for (var section : ReviewSentences.sections(review)) parts.add(table(review, section));
+        parts.add(lines(ReviewSentences.remarks(report)));
+        report.comparison().ifPresent(it -> parts.add(lines(ReviewSentences.comparison(it))));
         if (!review.interruptions().isEmpty())
             parts.add(
                     "Add --show N for the details of one of them, or --html FILE for a report to share.\n");
@@ -31,15 +31,16 @@ record ReviewText(ReviewWords words) {
     }
 
     String one(PastInterruption it) {
-        Diagnosis diagnosis = it.diagnosis();
+        InterruptionAssessment diagnosis = it.diagnosis();
         var lines =
-                new ArrayList<>(List.of("%s: %s.".formatted(it.resource(), ReviewWords.what(it))));
+                new ArrayList<>(
+                        List.of("%s: %s.".formatted(it.resource(), ReviewSentences.what(it))));
         diagnosis
                 .because()
                 .forEach(line ->
                         lines.add("  ".repeat(line.depth() + 1) + "because " + line.sentence()));
         var rows = new ArrayList<List<String>>();
-        rows.add(row("Kind", ReviewWords.title(diagnosis.kind())));
+        rows.add(row("Kind", ReviewSentences.title(diagnosis.kind())));
         rows.add(
                 row(
                         it.onlyPlanned() ? "Planned" : "Down since",
@@ -47,8 +48,8 @@ record ReviewText(ReviewWords words) {
         it.end()
                 .ifPresent(end ->
                         rows.add(row("Running again", words.time(end.at()) + " on " + end.host())));
-        if (!it.onlyPlanned()) rows.add(row("Down for", ReviewWords.length(it)));
-        rows.add(row("Under continuity", ReviewWords.alternative(it) + " (simulated)"));
+        if (!it.onlyPlanned()) rows.add(row("Down for", ReviewSentences.length(it)));
+        rows.add(row("Under continuity", ReviewSentences.alternative(it) + " (simulated)"));
         if (diagnosis.input().isEmpty()) return lines(lines) + "\n" + Columns.of(rows);
         rows.add(row("Input", diagnosis.input()));
         return lines(lines)
@@ -57,7 +58,7 @@ record ReviewText(ReviewWords words) {
                 + "\nThe whole plan: systole simulate INPUT --policy pacemaker, or --policy continuity\n";
     }
 
-    private String table(Review review, ReviewWords.Section section) {
+    private String table(Review review, ReviewSentences.Section section) {
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("N", "WHEN", "RESOURCE", "DOWN FOR", "WHAT HAPPENED", "UNDER continuity"));
         for (int number : section.numbers()) {
@@ -67,9 +68,9 @@ record ReviewText(ReviewWords words) {
                             Integer.toString(number),
                             words.time(it.began()),
                             it.resource(),
-                            ReviewWords.length(it),
-                            ReviewWords.what(it),
-                            ReviewWords.alternative(it)));
+                            ReviewSentences.length(it),
+                            ReviewSentences.what(it),
+                            ReviewSentences.alternative(it)));
         }
         return "%s: %d\n%s"
                 .formatted(

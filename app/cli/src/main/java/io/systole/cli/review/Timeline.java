@@ -1,7 +1,7 @@
 package io.systole.cli.review;
 
-import io.systole.control.review.Diagnosis;
-import io.systole.control.review.Origin;
+import io.systole.control.review.InterruptionAssessment;
+import io.systole.control.review.InterruptionOrigin;
 import io.systole.control.review.PastInterruption;
 import io.systole.control.review.Review;
 import io.systole.model.NaturalOrder;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /// Draws each resource as a line with a gap for each interruption: over the whole time, and for single episodes on the bands of the
 /// hosts, as the web page does.
-record Timeline(ReviewWords words, Review review) {
+record Timeline(ReviewSentences words, Review review) {
     private static final int WIDTH = 1200;
     private static final int LEFT = 200;
     private static final int TOP = 24;
@@ -55,7 +55,7 @@ record Timeline(ReviewWords words, Review review) {
         }
     }
 
-    static String look(Diagnosis.Kind kind) {
+    static String look(InterruptionAssessment.Kind kind) {
         return "kind-" + kind.name().toLowerCase(Locale.ROOT);
     }
 
@@ -102,14 +102,15 @@ record Timeline(ReviewWords words, Review review) {
         }
         episodes.removeIf(episode ->
                 episode.stream()
-                        .noneMatch(
-                                number -> at(number).diagnosis().kind() == Diagnosis.Kind.HEALTHY));
+                        .noneMatch(number ->
+                                at(number).diagnosis().kind()
+                                        == InterruptionAssessment.Kind.HEALTHY));
         return episodes;
     }
 
     private boolean belongsTo(List<Integer> episode, PastInterruption it) {
         PastInterruption first = at(episode.getFirst());
-        Origin origin = first.diagnosis().origin();
+        InterruptionOrigin origin = first.diagnosis().origin();
         return origin.trigger() == it.diagnosis().origin().trigger()
                 && origin.host().equals(it.diagnosis().origin().host())
                 && it.began().isBefore(first.began().plus(EPISODE))
@@ -165,7 +166,7 @@ record Timeline(ReviewWords words, Review review) {
                         .filter(it -> it.resource().equals(it.diagnosis().origin().resource()))
                         .findFirst()
                         .orElse(all.getFirst());
-        String title = root.resource() + ": " + ReviewWords.what(root);
+        String title = root.resource() + ": " + ReviewSentences.what(root);
         return Markup.of("<h3>{}</h3>{}", title, picture(title, scale, bottom, parts));
     }
 
@@ -237,8 +238,8 @@ record Timeline(ReviewWords words, Review review) {
                 number,
                 it.resource(),
                 words.time(it.began()),
-                ReviewWords.length(it),
-                ReviewWords.what(it),
+                ReviewSentences.length(it),
+                ReviewSentences.what(it),
                 from,
                 before,
                 middle,

@@ -6,10 +6,10 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.pacemaker.handover.Approval;
-import io.systole.pacemaker.handover.Forecaster;
 import io.systole.pacemaker.handover.Handover;
+import io.systole.pacemaker.handover.HandoverForecaster;
 import io.systole.pacemaker.handover.HandoverResult;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
@@ -127,7 +127,7 @@ public final class SchedulerCommand extends Command {
 
     private void note(String reason, Command asked) {
         try {
-            new PacemakerTools(programs).setClusterOption(CibDocument.REASON, reason);
+            new PacemakerTools(programs).setClusterOption(CibValues.REASON, reason);
         } catch (ToolException failure) {
             asked.err().println("The reason could not be noted: " + failure.getMessage());
         }
@@ -138,7 +138,7 @@ public final class SchedulerCommand extends Command {
         return new Handover(
                 new PacemakerTools(programs),
                 new SchedulerSwitch(programs, directory),
-                new Forecaster(new PacemakerTools(programs), stock, InstantSource.system()),
+                new HandoverForecaster(new PacemakerTools(programs), stock, InstantSource.system()),
                 second,
                 asked.err()::println);
     }

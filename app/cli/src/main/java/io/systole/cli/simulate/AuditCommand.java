@@ -1,18 +1,18 @@
 package io.systole.cli.simulate;
 
 import io.systole.cib.Problem;
-import io.systole.cib.check.DocumentChecks;
+import io.systole.cib.validation.CibValidator;
 import io.systole.cli.command.Command;
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.OutputFormat;
-import io.systole.cli.files.Documents;
+import io.systole.cli.files.CibFiles;
 import io.systole.cli.render.AuditJson;
 import io.systole.cli.render.AuditText;
-import io.systole.control.checkup.Dangers;
-import io.systole.control.checkup.Finding;
+import io.systole.control.diagnosis.ClusterStateDiagnostic;
+import io.systole.control.diagnosis.Finding;
 import io.systole.control.view.Snapshot;
 import io.systole.simulator.audit.Audit;
 import java.time.Instant;
@@ -50,12 +50,12 @@ public final class AuditCommand extends Command {
 
     @Override
     public Integer call() {
-        var document = Documents.read(file.given().orElseThrow(), err());
+        var document = CibFiles.read(file.given().orElseThrow(), err());
         var errors =
-                DocumentChecks.check(document.cib(), document.title()).stream()
+                CibValidator.check(document.cib(), document.title()).stream()
                         .filter(Problem::isError)
                         .toList();
-        if (!errors.isEmpty()) err().println(Documents.render(errors));
+        if (!errors.isEmpty()) err().println(CibFiles.render(errors));
         if (document.cib().status().nodes().isEmpty())
             throw new Failure(
                     Failure.CONFIGURATION,
@@ -63,7 +63,8 @@ public final class AuditCommand extends Command {
                             .formatted(document.title()));
         Instant now = Instant.now();
         var audit = Audit.of(document.cib(), now, AuditWorkers.showingProgress());
-        List<Finding> dangers = Dangers.of(Snapshot.ofSaved(document.cib(), now, audit.policy()));
+        List<Finding> dangers =
+                ClusterStateDiagnostic.of(Snapshot.ofSaved(document.cib(), now, audit.policy()));
         print(
                 layout.render(
                         () -> AuditJson.data(audit, dangers),

@@ -1,7 +1,7 @@
 package io.systole.cli.simulate;
 
 import io.systole.model.NodeName;
-import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.simulator.SimulationReport;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,7 +34,7 @@ record OccupiedHost(NodeName host, List<String> resources) {
         return report.schedule().stream()
                 .flatMap(it -> it.impact().doubts().stream())
                 .filter(it -> it.concerns(host))
-                .map(Doubt::resource);
+                .map(UncertainVm::resource);
     }
 
     String describe() {

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.systole.cib.Problem;
 import io.systole.cli.command.Command;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.files.Documents;
+import io.systole.cli.files.CibFiles;
 import io.systole.cli.render.ReportJson;
 import io.systole.control.text.Answers;
 import io.systole.control.text.ImpactText;
@@ -16,7 +16,7 @@ import io.systole.scheduler.outage.ImpactReport;
 import io.systole.simulator.ReportText;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
-import io.systole.simulator.audit.LossTrial;
+import io.systole.simulator.audit.LossSimulation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,10 +63,10 @@ public final class Simulate extends Command {
 
     @Override
     public Integer call() {
-        var document = Documents.read(asked.documentName(), err());
+        var document = CibFiles.read(asked.documentName(), err());
         var request = asked.request(document.cib(), Instant.now(), err()::println);
-        var problems = DocumentProblems.find(document, asked);
-        DocumentProblems.report(document, problems, asked, err()::println);
+        var problems = CibProblemPrinter.find(document, asked);
+        CibProblemPrinter.report(document, problems, asked, err()::println);
         var report = Simulation.play(request);
         new KnownNames(report.before()).check(asked, err()::println);
         warnings(report).forEach(err()::println);
@@ -104,7 +104,7 @@ public final class Simulate extends Command {
     private static Optional<ImpactReport> impact(SimulationReport report, Policy policy) {
         return report.schedule()
                 .filter(_ -> policy.has(Behavior.HOLD_WITHOUT_CONSENT))
-                .map(it -> LossTrial.impact(it, report.before()));
+                .map(it -> LossSimulation.impact(it, report.before()));
     }
 
     private String text(

@@ -2,15 +2,15 @@ package io.systole.cli.simulate;
 
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.text.Answers;
-import io.systole.control.view.OperatorWords;
+import io.systole.control.view.OperatorReasonText;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.explain.WhyNot;
-import io.systole.scheduler.observe.AlarmState;
+import io.systole.scheduler.observe.UnconfirmedFailureState;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.simulator.SimulationReport;
-import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ record SimulateAnswers(SimulateOptions options) {
         Explanation explanation = schedule.explanation();
         boolean isData = options.isData();
         var advisor = Advisor.of(schedule);
-        var whyNots = new ArrayList<Advised<WhyNot>>();
+        var whyNots = new ArrayList<AdvisedAnswer<WhyNot>>();
         for (String text : options.whyNot.given()) {
             String resource = text.substring(0, text.indexOf('='));
             var node = new NodeName(text.substring(text.indexOf('=') + 1));
@@ -38,8 +38,8 @@ record SimulateAnswers(SimulateOptions options) {
         var suspected =
                 Stream.concat(
                         explanation.observation().alarms().stream()
-                                .filter(AlarmState.Open.class::isInstance)
-                                .map(AlarmState::resource),
+                                .filter(UnconfirmedFailureState.Open.class::isInstance)
+                                .map(UnconfirmedFailureState::resource),
                         explanation.observation().failedChecks().stream()
                                 .map(FailedCheck::resource));
         var whys =
@@ -70,11 +70,11 @@ record SimulateAnswers(SimulateOptions options) {
                 choices,
                 impact.filter(_ -> isData || !options.asks() || options.isCrmSimulateFormat())
                         .map(it -> AdvisedImpact.of(it, () -> Advisor.of(schedule))),
-                OperatorWords.NONE);
+                OperatorReasonText.NONE);
     }
 
     /// Resources that were asked to go somewhere, and don't.
-    private List<Advised<WhyNot>> failedMoves(Schedule schedule) {
+    private List<AdvisedAnswer<WhyNot>> failedMoves(Schedule schedule) {
         return options.modifications.move.given().stream()
                 .filter(move -> !options.whyNot.given().contains(move))
                 .map(move -> move.split("=", 2))

@@ -1,6 +1,6 @@
 package io.systole.cli.simulate;
 
-import io.systole.cli.files.Documents;
+import io.systole.cli.files.CibFiles;
 import io.systole.scheduler.Schedule;
 import io.systole.simulator.SimulationReport;
 import io.systole.transition.xml.DotText;
@@ -11,10 +11,7 @@ import java.util.function.Consumer;
 /// Writes the files that the options ask for.
 record SimulateFiles(SimulateOptions options, Consumer<String> warn) {
     void save(SimulationReport report) {
-        options.output
-                .input
-                .given()
-                .ifPresent(path -> Documents.write(path, report.input().root()));
+        options.output.input.given().ifPresent(path -> CibFiles.write(path, report.input().root()));
         report.schedule().ifPresent(this::save);
         if (report.execution().isEmpty()) {
             options.output
@@ -29,21 +26,21 @@ record SimulateFiles(SimulateOptions options, Consumer<String> warn) {
         options.output
                 .output
                 .given()
-                .ifPresent(path -> Documents.write(path, report.output().root()));
+                .ifPresent(path -> CibFiles.write(path, report.output().root()));
         if (options.inPlace.isGiven())
-            Documents.write(Path.of(options.documentName()), report.output().root());
+            CibFiles.write(Path.of(options.documentName()), report.output().root());
     }
 
     private void save(Schedule schedule) {
         options.output
                 .graph
                 .given()
-                .ifPresent(path -> Documents.write(path, GraphXml.write(schedule.graph())));
+                .ifPresent(path -> CibFiles.write(path, GraphXml.write(schedule.graph())));
         options.output
                 .picture
                 .given()
                 .ifPresent(path ->
-                        Documents.write(
+                        CibFiles.write(
                                 path,
                                 DotText.write(
                                         schedule.picture(),

@@ -7,8 +7,8 @@ import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
-import io.systole.cli.command.PolicyWord;
-import io.systole.cli.files.Documents;
+import io.systole.cli.command.PolicyConverter;
+import io.systole.cli.files.CibFiles;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
 import io.systole.simulator.Modification;
@@ -67,7 +67,7 @@ final class SimulateOptions {
             options.named("--policy")
                     .word(
                             Policy.class,
-                            PolicyWord.KNOWN,
+                            PolicyConverter.KNOWN,
                             "pacemaker|continuity",
                             "Scheduling policy to use: pacemaker (as Pacemaker decides) or continuity (what runs is not"
                                     + " interrupted where that can be avoided). Default: the cluster option"
@@ -95,18 +95,18 @@ final class SimulateOptions {
         var given = new ArrayList<String>();
         file.given().ifPresent(given::add);
         xmlFile.given().ifPresent(given::add);
-        if (pipe.isGiven()) given.add(Documents.STANDARD_INPUT);
+        if (pipe.isGiven()) given.add(CibFiles.STANDARD_INPUT);
         if (given.isEmpty()) {
             throw new Failure(Failure.USAGE, "No CIB given. Name a file, or - for standard input.");
         }
         if (given.size() > 1)
             throw new Failure(Failure.USAGE, "Only one CIB can be given: " + given);
-        if (inPlace.isGiven() && given.getFirst().equals(Documents.STANDARD_INPUT)) {
+        if (inPlace.isGiven() && given.getFirst().equals(CibFiles.STANDARD_INPUT)) {
             throw new Failure(
                     Failure.USAGE,
                     "-X writes back to the file, so it can't be used with standard input.");
         }
-        if (inPlace.isGiven() && Documents.isWrapped(Path.of(given.getFirst()))) {
+        if (inPlace.isGiven() && CibFiles.isWrapped(Path.of(given.getFirst()))) {
             throw new Failure(
                     Failure.USAGE,
                     "-X writes back to the file, and this one is compressed, or contains more than the CIB. Save to another file with -O.");

@@ -5,12 +5,12 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.OutputFormat;
-import io.systole.cli.render.CheckupText;
+import io.systole.cli.render.DiagnosisText;
 import io.systole.cli.simulate.AuditWorkers;
-import io.systole.control.checkup.Checkup;
-import io.systole.control.checkup.Examined;
-import io.systole.control.checkup.Finding;
-import io.systole.control.checkup.Finding.Severity;
+import io.systole.control.diagnosis.ClusterDiagnosis;
+import io.systole.control.diagnosis.DiagnosisContext;
+import io.systole.control.diagnosis.Finding;
+import io.systole.control.diagnosis.Finding.Severity;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostFencing;
 import io.systole.control.view.Snapshot;
@@ -46,10 +46,11 @@ public final class DoctorCommand extends ClusterCommand {
         cluster.cluster().repeatChecks();
         Snapshot snapshot = cluster.snapshot();
         ClusterStatus status = cluster.status();
-        Optional<Audit> audit = Checkup.audit(snapshot, status, AuditWorkers.showingProgress());
+        Optional<Audit> audit =
+                ClusterDiagnosis.audit(snapshot, status, AuditWorkers.showingProgress());
         List<Finding> findings =
-                Checkup.of(
-                        new Examined(
+                ClusterDiagnosis.of(
+                        new DiagnosisContext(
                                 snapshot,
                                 status,
                                 HostFencing.of(cluster.cluster(), snapshot),
@@ -59,7 +60,7 @@ public final class DoctorCommand extends ClusterCommand {
         print(
                 layout.render(
                         () -> findings.stream().map(Finding::data).toList(),
-                        () -> CheckupText.render(status, findings, display.display())));
+                        () -> DiagnosisText.render(status, findings, display.display())));
         Severity worst = findings.isEmpty() ? Severity.ADVICE : findings.getFirst().severity();
         return switch (worst) {
             case DANGER -> ExitCodes.OUTAGE;

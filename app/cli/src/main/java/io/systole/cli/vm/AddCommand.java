@@ -8,7 +8,7 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
-import io.systole.cli.vm.Domains.Found;
+import io.systole.cli.vm.DomainInventory.Found;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.Definition.Kind;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// `systole add`. [Addition] has its steps.
+/// `systole add`. [VmImporter] has its steps.
 final class AddCommand extends ClusterCommand {
 
     private final Values<String> names =
@@ -45,7 +45,7 @@ final class AddCommand extends ClusterCommand {
             options.named("--force")
                     .flag(
                             "Accept a disk that seems to be local or missing, and state that can't be kept safe.");
-    private final Value<Path> stateDirectory = Takeover.option(options);
+    private final Value<Path> stateDirectory = LibvirtTakeover.option(options);
     private final ChangeOptions change = new ChangeOptions(options);
 
     AddCommand(ClusterAccess access) {
@@ -53,7 +53,7 @@ final class AddCommand extends ClusterCommand {
         describe(
                 "add",
                 "Put VMs under the cluster's control, without a restart.",
-                Hosts.EXIT_CODES,
+                TargetHosts.EXIT_CODES,
                 "  systole add db app",
                 "  systole add --file web.xml --plan");
     }
@@ -65,16 +65,16 @@ final class AddCommand extends ClusterCommand {
         if (id.given().isPresent() && names.given().size() > 1)
             throw usage("--name is for a single domain.");
         Map<String, String> given = parameters();
-        var hosts = Hosts.of(this);
+        var hosts = TargetHosts.of(this);
         Optional<Found> fromFile = file.given().map(it -> read(hosts, it));
         List<String> wanted =
                 fromFile.map(it -> List.of(it.definition().name()))
                         .orElseGet(() -> names.given().stream().distinct().toList());
         var addition =
-                new Addition(
+                new VmImporter(
                         hosts,
-                        new Domains(hosts, wanted),
-                        new Addition.Choices(
+                        new DomainInventory(hosts, wanted),
+                        new VmImporter.Choices(
                                 id.given(),
                                 directory.given().map(AddCommand::absolute),
                                 stateDirectory.given().map(AddCommand::absolute),
@@ -89,11 +89,12 @@ final class AddCommand extends ClusterCommand {
         return path.toAbsolutePath().normalize().toString();
     }
 
-    private static Found read(Hosts hosts, Path path) {
-        String text = Definitions.read(path);
-        Definition definition = Definitions.validate(hosts, Kind.of(text), text, path.toString());
+    private static Found read(TargetHosts hosts, Path path) {
+        String text = DefinitionLoader.read(path);
+        Definition definition =
+                DefinitionLoader.validate(hosts, Kind.of(text), text, path.toString());
         if (definition.name().isEmpty())
-            throw Definitions.invalid(path + ": the setting name is missing.");
+            throw DefinitionLoader.invalid(path + ": the setting name is missing.");
         return new Found(definition, hosts.here, absolute(path), path.toString());
     }
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// @param notes without edits that a start has applied
 record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, DefinitionNotes notes) {
     /// @param names empty for all
-    static List<ConfiguredVm> among(Hosts hosts, List<Guest> guests, List<String> names) {
+    static List<ConfiguredVm> among(TargetHosts hosts, List<Guest> guests, List<String> names) {
         Element document = hosts.cluster.document();
         var active = ActiveOnHost.in(document);
         var all = DefinitionNotes.all(document);
@@ -64,11 +64,11 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
     }
 
     /// What libvirt has of the domain on the VM's host. Empty if it does not run, or libvirt does not know it.
-    Optional<Definition> dump(Hosts hosts, Verb verb, String domain) {
+    Optional<Definition> dump(TargetHosts hosts, Verb verb, String domain) {
         return host.filter(_ -> kind() == Kind.LIBVIRT)
                 .map(it -> hosts.attempt(it, new Call(verb, domain)))
                 .filter(DomainHosts.Reply::isOk)
-                .map(it -> Definitions.ofGuest(it.text(), domain));
+                .map(it -> DefinitionLoader.ofGuest(it.text(), domain));
     }
 
     /// The copy that counts.

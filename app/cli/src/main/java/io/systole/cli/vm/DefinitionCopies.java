@@ -24,7 +24,7 @@ final class DefinitionCopies {
     /// @param lacking the hosts that don't get it
     record Planned(DefinitionVersion version, List<NodeName> lacking, boolean isWritten) {}
 
-    private final Hosts hosts;
+    private final TargetHosts hosts;
     private final Map<String, Keepers> keepers;
     private final Map<NodeName, Map<Call, Reply>> contents;
     private final Map<NodeName, List<Call>> firstWrites = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ final class DefinitionCopies {
     private final List<String> remarks = new ArrayList<>();
 
     /// @param keepers by file
-    DefinitionCopies(Hosts hosts, Map<String, Keepers> keepers) {
+    DefinitionCopies(TargetHosts hosts, Map<String, Keepers> keepers) {
         this.hosts = hosts;
         this.keepers = keepers;
         this.contents =
@@ -62,7 +62,7 @@ final class DefinitionCopies {
     SequencedMap<NodeName, DefinitionCopy> of(String file) {
         var copies = new LinkedHashMap<NodeName, DefinitionCopy>();
         for (NodeName host : keepers(file).hosts())
-            DefinitionCopy.of(Hosts.reply(contents, host, new Call(Verb.READ_COPY, file)))
+            DefinitionCopy.of(TargetHosts.reply(contents, host, new Call(Verb.READ_COPY, file)))
                     .ifPresent(it -> copies.put(host, it));
         return copies;
     }

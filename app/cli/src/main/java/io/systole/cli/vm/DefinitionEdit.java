@@ -28,14 +28,14 @@ final class DefinitionEdit {
             boolean needsRestart,
             List<String> remarks) {}
 
-    private final Hosts hosts;
+    private final TargetHosts hosts;
     private final ConfiguredVm vm;
     private final Optional<DefinitionCopy> before;
     private final Optional<Definition> former;
     private final boolean isForced;
 
     DefinitionEdit(
-            Hosts hosts, ConfiguredVm vm, Optional<DefinitionCopy> before, boolean isForced) {
+            TargetHosts hosts, ConfiguredVm vm, Optional<DefinitionCopy> before, boolean isForced) {
         this.hosts = hosts;
         this.vm = vm;
         this.before = before;
@@ -100,7 +100,7 @@ final class DefinitionEdit {
     /// To what the guest has, and what was changed in libvirt's own definition. An edit that waits for the next start is kept.
     Change toGuest() {
         String digest = before.orElseThrow().digest();
-        Definition definition = Definitions.parse(vm.kind(), before.get().text(), vm.file());
+        Definition definition = DefinitionLoader.parse(vm.kind(), before.get().text(), vm.file());
         Definition guest =
                 vm.dump(hosts, Verb.DUMP_LIVE, definition.name())
                         .orElseThrow(() ->
@@ -139,7 +139,7 @@ final class DefinitionEdit {
         return new Change(adopted, waiting, !waiting.isEmpty(), remarks);
     }
 
-    EditVm request(Change change, Storage storage, DefinitionUpdate update, String origin) {
+    EditVm request(Change change, StorageLocator storage, DefinitionUpdate update, String origin) {
         var uses = new ArrayList<>(change.definition().uses());
         former.ifPresent(it -> uses.removeAll(it.uses()));
         var needs = new LinkedHashSet<>(storage.resources(vm.id(), uses, vm.home(), isForced));
@@ -147,8 +147,9 @@ final class DefinitionEdit {
         needs.addAll(result.storage());
         var remarks = new ArrayList<>(update.remarks());
         remarks.addAll(change.remarks());
-        List<String> known = former.map(it -> Definitions.warnings(vm.id(), it)).orElse(List.of());
-        Definitions.warnings(vm.id(), result.definition()).stream()
+        List<String> known =
+                former.map(it -> DefinitionLoader.warnings(vm.id(), it)).orElse(List.of());
+        DefinitionLoader.warnings(vm.id(), result.definition()).stream()
                 .filter(it -> !known.contains(it))
                 .forEach(remarks::add);
         // A file that is missing has no digest, and any other is the edited one.
@@ -174,21 +175,21 @@ final class DefinitionEdit {
         if (former.isPresent() && former.get().name().equals(definition.name())) {
             if (former.get().uuid().isEmpty()
                     || former.get().uuid().equalsIgnoreCase(definition.uuid())) return;
-            throw Definitions.invalid(
+            throw DefinitionLoader.invalid(
                     "The UUID of %s must stay %s.".formatted(vm.id(), former.get().uuid()));
         }
         if (former.isPresent())
-            throw Definitions.invalid(
+            throw DefinitionLoader.invalid(
                     "The domain must keep its name, '%s'. To rename it: systole remove %s --stop, then systole add --file FILE"
                             .formatted(former.get().name(), vm.id()));
-        var domains = new Domains(hosts, List.of());
+        var domains = new DomainInventory(hosts, List.of());
         Optional<String> other = domains.owner(definition.name()).filter(it -> !it.equals(vm.id()));
         if (other.isPresent())
-            throw Definitions.invalid(
+            throw DefinitionLoader.invalid(
                     "The domain '%s' belongs to %s.".formatted(definition.name(), other.get()));
         if (!ActiveOnHost.hosts(hosts.cluster.document(), vm.id()).isEmpty()
                 && domains.host(definition.name()).isEmpty())
-            throw Definitions.invalid(
+            throw DefinitionLoader.invalid(
                     "%s runs, but no running domain is named '%s'."
                             .formatted(vm.id(), definition.name()));
     }

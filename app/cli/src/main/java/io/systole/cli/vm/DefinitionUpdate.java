@@ -33,25 +33,25 @@ final class DefinitionUpdate {
     /// @param storage    the resources that provide the copy of its state
     record Result(Definition definition, List<String> storage, boolean isChanged) {}
 
-    private final Hosts hosts;
+    private final TargetHosts hosts;
     private final DefinitionCopies copies;
-    private final Storage storage;
-    private final Takeover takeover;
+    private final StorageLocator storage;
+    private final LibvirtTakeover takeover;
     private final Snapshot cluster;
     private final Map<String, UnaryOperator<DefinitionNotes>> notes = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
     private final List<String> adopted = new ArrayList<>();
 
     DefinitionUpdate(
-            Hosts hosts,
+            TargetHosts hosts,
             DefinitionCopies copies,
-            Storage storage,
+            StorageLocator storage,
             Optional<String> stateDirectory) {
         this.hosts = hosts;
         this.copies = copies;
         this.storage = storage;
         this.cluster = hosts.cluster.snapshot();
-        this.takeover = new Takeover(hosts, storage, stateDirectory);
+        this.takeover = new LibvirtTakeover(hosts, storage, stateDirectory);
     }
 
     /// @param origin          of the text, for the plan
@@ -83,7 +83,7 @@ final class DefinitionUpdate {
                         : vm.dump(hosts, Verb.DUMP_LIVE, wanted.name());
         var prepared =
                 takeover.prepare(
-                        new Takeover.Domain(
+                        new LibvirtTakeover.Domain(
                                 vm.id(), wanted, vm.home(), vm.host().isPresent(), guest),
                         formerCopy);
         prepared.obstacle().ifPresent(it -> remarks.add("Warning: " + it));

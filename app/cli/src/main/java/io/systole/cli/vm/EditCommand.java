@@ -14,9 +14,9 @@ import io.systole.control.definition.Definition;
 import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Verb;
-import io.systole.control.definition.Parsed;
+import io.systole.control.definition.ParseResult;
 import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.migration.Preflight;
+import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.request.Request;
 import io.systole.control.request.SyncDefinitions;
 import io.systole.control.vm.VmResources;
@@ -31,7 +31,7 @@ import java.util.SequencedMap;
 
 /// `systole edit`: from an editor, a file or the running guest, or only `--sync`. [DefinitionUpdate] has the order of its steps.
 final class EditCommand extends ClusterCommand {
-    private final Editor editor;
+    private final TextEditor editor;
     private final Values<String> names =
             options.unnamedList("0..*", "VM", "The VM. With --sync any number (default: all).");
     private final Value<Path> file =
@@ -50,16 +50,16 @@ final class EditCommand extends ClusterCommand {
     private final Flag force =
             options.named("--force")
                     .flag("Accept a disk that seems to be local, missing or outdated.");
-    private final Value<Path> stateDirectory = Takeover.option(options);
+    private final Value<Path> stateDirectory = LibvirtTakeover.option(options);
     private final ChangeOptions change = new ChangeOptions(options);
 
-    EditCommand(ClusterAccess access, Editor editor) {
+    EditCommand(ClusterAccess access, TextEditor editor) {
         super(access);
         this.editor = editor;
         describe(
                 "edit",
                 "Change the definition of a VM on all hosts.",
-                Hosts.EXIT_CODES,
+                TargetHosts.EXIT_CODES,
                 "  systole edit web",
                 "  systole edit web --file web.xml",
                 "  systole edit web --from-guest",
@@ -73,8 +73,8 @@ final class EditCommand extends ClusterCommand {
         if (fromGuest.isGiven() && (sync.isGiven() || file.given().isPresent()))
             throw new Failure(
                     Failure.USAGE, "--from-guest can't be combined with --file or --sync.");
-        var hosts = Hosts.of(this);
-        List<Guest> guests = Preflight.defined(hosts.cluster.snapshot(), hosts.here);
+        var hosts = TargetHosts.of(this);
+        List<Guest> guests = PrecheckPolicy.defined(hosts.cluster.snapshot(), hosts.here);
         names.given()
                 .forEach(it ->
                         known(
@@ -101,14 +101,14 @@ final class EditCommand extends ClusterCommand {
                 : edit(hosts, vm);
     }
 
-    private Optional<NodeName> namedHost(Hosts hosts) {
+    private Optional<NodeName> namedHost(TargetHosts hosts) {
         return from.given().map(it -> host(hosts.cluster, it));
     }
 
-    private DefinitionCopies copies(Hosts hosts, List<ConfiguredVm> vms) {
+    private DefinitionCopies copies(TargetHosts hosts, List<ConfiguredVm> vms) {
         for (ConfiguredVm vm : vms) {
             if (!vm.file().startsWith("/"))
-                throw Definitions.invalid(
+                throw DefinitionLoader.invalid(
                         "The definition of %s, '%s', is not an absolute path."
                                 .formatted(vm.id(), vm.file()));
             NodeName source = namedHost(hosts).orElse(vm.home());
@@ -117,7 +117,7 @@ final class EditCommand extends ClusterCommand {
                         Failure.UNAVAILABLE,
                         "%s can't be reached. --from names another host.".formatted(source));
         }
-        var storage = new Storage(hosts, vms.stream().map(ConfiguredVm::file));
+        var storage = new StorageLocator(hosts, vms.stream().map(ConfiguredVm::file));
         var keepers = new LinkedHashMap<String, DefinitionCopies.Keepers>();
         for (ConfiguredVm vm : vms) keepers.put(vm.file(), storage.keepers(vm.file(), vm.home()));
         return new DefinitionCopies(hosts, keepers);
@@ -125,14 +125,14 @@ final class EditCommand extends ClusterCommand {
 
     /// On shared storage all hosts have the same copy.
     private Optional<CopyChoice.Chosen> choose(
-            Hosts hosts,
+            TargetHosts hosts,
             ConfiguredVm vm,
             SequencedMap<NodeName, DefinitionCopy> copies,
             boolean isShared) {
         return vm.choose(copies, namedHost(hosts).filter(_ -> !isShared), force.isGiven());
     }
 
-    private CopyChoice.Chosen current(Hosts hosts, ConfiguredVm vm, DefinitionCopies copies) {
+    private CopyChoice.Chosen current(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies) {
         return choose(hosts, vm, copies.of(vm.file()), copies.isShared(vm.file()))
                 .orElseThrow(() ->
                         new Failure(
@@ -145,7 +145,7 @@ final class EditCommand extends ClusterCommand {
         return stateDirectory.given().map(it -> it.toAbsolutePath().normalize().toString());
     }
 
-    private int sync(Hosts hosts, List<ConfiguredVm> vms, DefinitionCopies copies)
+    private int sync(TargetHosts hosts, List<ConfiguredVm> vms, DefinitionCopies copies)
             throws InterruptedException {
         var chosen = new LinkedHashMap<ConfiguredVm, CopyChoice.Chosen>();
         var definitions = new LinkedHashMap<ConfiguredVm, Definition>();
@@ -157,20 +157,20 @@ final class EditCommand extends ClusterCommand {
             // A file that only the agent understands is no obstacle while there is nothing to copy.
             if (isEverywhere
                     && Definition.parse(vm.kind(), copy.copy().text())
-                            instanceof Parsed.Invalid invalid) {
+                            instanceof ParseResult.Invalid invalid) {
                 remarks.add(
                         "Warning: %s is left as it is. %s".formatted(vm.id(), invalid.in(origin)));
                 continue;
             }
             chosen.put(vm, copy);
-            definitions.put(vm, Definitions.parse(vm.kind(), copy.copy().text(), origin));
+            definitions.put(vm, DefinitionLoader.parse(vm.kind(), copy.copy().text(), origin));
         }
         var storage =
-                new Storage(
+                new StorageLocator(
                         hosts,
                         definitions.values().stream()
                                 .filter(it -> !it.stateFiles().isEmpty())
-                                .flatMap(it -> Takeover.sources(it, stateDirectory())));
+                                .flatMap(it -> LibvirtTakeover.sources(it, stateDirectory())));
         var update = new DefinitionUpdate(hosts, copies, storage, stateDirectory());
         var differing = new ArrayList<String>();
         var needs = new LinkedHashMap<String, List<String>>();
@@ -192,7 +192,7 @@ final class EditCommand extends ClusterCommand {
     }
 
     /// For a running guest, another host's edit by hand is an edit like any other: its disks must not follow the guest back.
-    private int spread(Hosts hosts, ConfiguredVm vm, DefinitionCopies copies)
+    private int spread(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies)
             throws InterruptedException {
         var chosen = current(hosts, vm, copies);
         Optional<DefinitionCopy> own =
@@ -203,14 +203,16 @@ final class EditCommand extends ClusterCommand {
             return sync(hosts, List.of(vm), copies);
         var edit = new DefinitionEdit(hosts, vm, own, force.isGiven());
         Definition definition =
-                Definitions.parse(vm.kind(), chosen.copy().text(), chosen.host() + ":" + vm.file());
+                DefinitionLoader.parse(
+                        vm.kind(), chosen.copy().text(), chosen.host() + ":" + vm.file());
         return run(hosts, edit, edit.to(definition), copies, chosen.host().value());
     }
 
-    private int edit(Hosts hosts, ConfiguredVm vm) throws InterruptedException {
+    private int edit(TargetHosts hosts, ConfiguredVm vm) throws InterruptedException {
         String before = current(hosts, vm, copies(hosts, List.of(vm))).copy().text();
         if (before.contains("\uFFFD"))
-            throw Definitions.invalid(vm.file() + " is not UTF-8. Convert it, and use --file.");
+            throw DefinitionLoader.invalid(
+                    vm.file() + " is not UTF-8. Convert it, and use --file.");
         Path edited = editor.edit(before, vm.id(), vm.kind().extension);
         String kept =
                 "Your version is in %s. To use it: systole edit %s --file %s"
@@ -232,9 +234,9 @@ final class EditCommand extends ClusterCommand {
         }
     }
 
-    private int replace(Hosts hosts, ConfiguredVm vm, Path source, DefinitionCopies copies)
+    private int replace(TargetHosts hosts, ConfiguredVm vm, Path source, DefinitionCopies copies)
             throws InterruptedException {
-        String text = Definitions.read(source);
+        String text = DefinitionLoader.read(source);
         var others = copies.of(vm.file());
         // The file may be a host's copy that was edited in place.
         others.values().removeIf(it -> it.text().equals(text) && it.version().isEmpty());
@@ -244,7 +246,8 @@ final class EditCommand extends ClusterCommand {
                         .or(() -> copies.of(vm.file()).values().stream().findFirst());
         if (before.filter(it -> it.text().equals(text)).isPresent())
             return sync(hosts, List.of(vm), copies);
-        Definition definition = Definitions.validate(hosts, vm.kind(), text, source.toString());
+        Definition definition =
+                DefinitionLoader.validate(hosts, vm.kind(), text, source.toString());
         var edit = new DefinitionEdit(hosts, vm, before, force.isGiven());
         return run(
                 hosts,
@@ -254,7 +257,7 @@ final class EditCommand extends ClusterCommand {
                 file.given().map(Path::toString).orElse("the editor"));
     }
 
-    private int adopt(Hosts hosts, ConfiguredVm vm, DefinitionCopies copies)
+    private int adopt(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies)
             throws InterruptedException {
         DefinitionCopy before = current(hosts, vm, copies).copy();
         var edit = new DefinitionEdit(hosts, vm, Optional.of(before), force.isGiven());
@@ -265,18 +268,20 @@ final class EditCommand extends ClusterCommand {
     }
 
     private int run(
-            Hosts hosts,
+            TargetHosts hosts,
             DefinitionEdit edit,
             DefinitionEdit.Change wanted,
             DefinitionCopies copies,
             String origin)
             throws InterruptedException {
-        var storage = new Storage(hosts, Takeover.sources(wanted.definition(), stateDirectory()));
+        var storage =
+                new StorageLocator(
+                        hosts, LibvirtTakeover.sources(wanted.definition(), stateDirectory()));
         var update = new DefinitionUpdate(hosts, copies, storage, stateDirectory());
         return run(hosts, edit.request(wanted, storage, update, origin), update);
     }
 
-    private int run(Hosts hosts, Request request, DefinitionUpdate update)
+    private int run(TargetHosts hosts, Request request, DefinitionUpdate update)
             throws InterruptedException {
         return new RequestExecution(hosts.cluster, change, this)
                 .run(

@@ -13,7 +13,7 @@ public final class VmCommands {
     public static Map<String, Supplier<CommandSpec>> all(ClusterAccess access) {
         var commands = new LinkedHashMap<String, Supplier<CommandSpec>>();
         commands.put("add", () -> new AddCommand(access).command());
-        commands.put("edit", () -> new EditCommand(access, Editor.ofEnvironment()).command());
+        commands.put("edit", () -> new EditCommand(access, TextEditor.ofEnvironment()).command());
         commands.put("remove", () -> new RemoveCommand(access).command());
         return commands;
     }

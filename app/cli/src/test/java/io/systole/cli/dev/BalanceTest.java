@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.balance.BalancePlan;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.output.AnsiColors;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LoadReport;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
@@ -102,7 +102,7 @@ class BalanceTest {
     }
 
     private void auto() {
-        dev.change(document -> CibDocument.withOption(document, "balance", "auto"));
+        dev.change(document -> CibValues.withOption(document, "balance", "auto"));
     }
 
     @Test
@@ -123,7 +123,7 @@ class BalanceTest {
         type("balance");
         assertEquals("h2 h3 h1", places());
         assertEquals(
-                List.of(), CibDocument.entries(dev.cluster().document(), "constraints").toList());
+                List.of(), CibValues.entries(dev.cluster().document(), "constraints").toList());
         assertSays("why a", "load balancing: h1 CPU 88 to 44 %, h2 0 to 44 %");
         assertSays("balance", "Nothing to move.");
     }
@@ -232,7 +232,7 @@ class BalanceTest {
                         h2.other(),
                         h2.vms());
         var checks =
-                new HostChecks(List.of(), Map.of(), List.of(), List.of(reports.getFirst(), old));
+                new HostPrechecks(List.of(), Map.of(), List.of(), List.of(reports.getFirst(), old));
         var plan =
                 BalancePlan.of(
                         ClusterView.of(
@@ -263,12 +263,12 @@ class BalanceTest {
     @Test
     void theEffectIsShownInWhatIsNearerToItsLimit() {
         for (String vm : List.of("a", "b", "c")) type("load " + vm + " 0.05");
-        dev.change(document -> CibDocument.withOption(document, "balance-cpu", "1"));
+        dev.change(document -> CibValues.withOption(document, "balance-cpu", "1"));
         pass(5);
         assertSays("balance --plan", "a: h1 CPU 1 → 1 %");
         dev.change(document ->
-                CibDocument.withOption(
-                        CibDocument.withOption(document, "balance-cpu", "80"),
+                CibValues.withOption(
+                        CibValues.withOption(document, "balance-cpu", "80"),
                         "balance-memory",
                         "1"));
         pass(5);

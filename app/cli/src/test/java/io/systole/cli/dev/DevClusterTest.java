@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.edit.Drain;
-import io.systole.control.edit.Migration;
+import io.systole.control.edit.MigrationRule;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
-import io.systole.rehearsal.Fault;
-import io.systole.rehearsal.Fault.Done;
-import io.systole.rehearsal.ResourceCounters;
+import io.systole.simulated.Fault;
+import io.systole.simulated.Fault.Done;
+import io.systole.simulated.ResourceCounters;
 import java.io.StringReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -256,7 +256,7 @@ class DevClusterTest {
 
     @Test
     void aHostThatMustBeFencedForAFailedStopIsLeftByTheOthersFirst() {
-        dev.change(document -> Migration.begin(document, "domU2", XEN1, dev.now()));
+        dev.change(document -> MigrationRule.begin(document, "domU2", XEN1, dev.now()));
         settle();
         dev.faults().add("domU2", Task.STOP, Optional.empty(), new Fault.Fails(Done.NOTHING));
         dev.cluster().resourceFaults().misreport("domU2");

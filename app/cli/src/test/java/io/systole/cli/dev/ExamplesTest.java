@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
 import java.io.PrintWriter;
@@ -22,7 +22,7 @@ class ExamplesTest {
 
     private MaintenanceSummary play(Example example, Policy policy) throws InterruptedException {
         Element document =
-                CibDocument.withOption(
+                CibValues.withOption(
                         Documents.read(example).root(), "scheduling-policy", policy.toString());
         return new DevSession(document, example.title(), new ClockSpeed.Max(), 1, _ -> {})
                 .play(new PlainView(new PrintWriter(text)));

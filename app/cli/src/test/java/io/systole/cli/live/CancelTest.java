@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
-import io.systole.rehearsal.Fault;
-import io.systole.rehearsal.RehearsedCluster;
+import io.systole.simulated.Fault;
+import io.systole.simulated.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ class CancelTest extends RehearsedCommands {
         assertReported("domU1 could not migrate from xen1 to xen2: it was cancelled.");
         assertReported("domU1 runs on xen1");
         assertNeverLeft();
-        assertTrue(CibDocument.isSame(before, cluster.document()));
+        assertTrue(CibValues.isSame(before, cluster.document()));
     }
 
     @Test
@@ -62,11 +62,11 @@ class CancelTest extends RehearsedCommands {
     void aVmInDoubtIsReportedAsSuchAndMigratesBack() {
         var isFirst = new AtomicBoolean(true);
         cluster =
-                new RehearsedCluster(
+                new SimulatedCluster(
                         withoutHomes(
                                 withMigrateOptions(
                                         withAgent(cluster.document(), "VirtualDomain"), "--p2p")),
-                        RehearsedCluster.Setup.usual(1)
+                        SimulatedCluster.Setup.usual(1)
                                 .with((call, _) ->
                                         Optional.<Fault>of(new Fault.Slow(Duration.ofMinutes(22)))
                                                 .filter(_ ->
@@ -246,7 +246,7 @@ class CancelTest extends RehearsedCommands {
         assertNothingStopped();
     }
 
-    private static RehearsedCluster started(String agent) {
+    private static SimulatedCluster started(String agent) {
         var made = started(document -> withAgent(document, agent));
         made.change(made.document(), withoutHomes(made.document()));
         made.runTo(made.now().plusSeconds(60));

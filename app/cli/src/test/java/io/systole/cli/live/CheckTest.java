@@ -7,17 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cli.Output;
-import io.systole.cli.dev.RehearsedTime;
+import io.systole.cli.dev.SimulatedClusterTime;
 import io.systole.control.Cluster;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.ClusterHistory;
-import io.systole.control.history.Entry;
+import io.systole.control.history.JournalEntry;
 import io.systole.control.workflow.EarlierConfiguration;
-import io.systole.control.workflow.FailedChecks;
+import io.systole.control.workflow.FailedCheckNotes;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.ServiceCheck;
 import io.systole.model.Policy;
@@ -169,9 +169,9 @@ class CheckTest extends RehearsedCommands {
     @ParameterizedTest
     @ValueSource(strings = {"drain xen1", "migrate domU1 xen2"})
     void aServiceThatDiesInAMigrationIsReportedEverywhere(String command) {
-        var entries = new ArrayList<Entry>();
-        cluster.watch(
-                it -> entries.add(new Entry(cluster.now(), new CibUpdate(it, Optional.empty()))));
+        var entries = new ArrayList<JournalEntry>();
+        cluster.watch(it ->
+                entries.add(new JournalEntry(cluster.now(), new CibUpdate(it, Optional.empty()))));
         loseServiceInMigration();
         expect(14, command);
         assertReported(UNHEALTHY + ". Repair the service in the guest.");
@@ -235,7 +235,7 @@ class CheckTest extends RehearsedCommands {
                 (_, method, arguments) -> {
                     Element now = cluster.document();
                     if (method.getName().equals("change"))
-                        cluster.change(now, CibDocument.withOption(now, "last-lrm-refresh", "1"));
+                        cluster.change(now, CibValues.withOption(now, "last-lrm-refresh", "1"));
                     return method.invoke(cluster, arguments);
                 };
         var port =
@@ -245,9 +245,10 @@ class CheckTest extends RehearsedCommands {
                                 new Class<?>[] {Cluster.class},
                                 overtaken);
         var operated =
-                new OperatedCluster(port, new RehearsedTime(cluster), _ -> Policy.CONTINUITY);
+                new OperatedCluster(
+                        port, new SimulatedClusterTime(cluster), _ -> Policy.CONTINUITY);
         assertEquals(Optional.empty(), operated.dismissFailedChecks("domU1"));
-        assertEquals(List.of(), FailedChecks.noted(cluster.document()));
+        assertEquals(List.of(), FailedCheckNotes.noted(cluster.document()));
     }
 
     @Test
@@ -257,9 +258,9 @@ class CheckTest extends RehearsedCommands {
         expect(14, "drain xen1");
         Element ill = cluster.document();
         assertEquals(
-                FailedChecks.noted(ill),
-                FailedChecks.noted(EarlierConfiguration.restored(ill, well)));
-        assertEquals(List.of(), FailedChecks.noted(EarlierConfiguration.restored(well, ill)));
+                FailedCheckNotes.noted(ill),
+                FailedCheckNotes.noted(EarlierConfiguration.restored(ill, well)));
+        assertEquals(List.of(), FailedCheckNotes.noted(EarlierConfiguration.restored(well, ill)));
     }
 
     @Test
@@ -319,7 +320,7 @@ class CheckTest extends RehearsedCommands {
         expect(0, "undrain xen1");
         pass(1);
         assertFalse(isUnhealthy(), out);
-        assertEquals(List.of(), FailedChecks.noted(cluster.document()));
+        assertEquals(List.of(), FailedCheckNotes.noted(cluster.document()));
     }
 
     @Test

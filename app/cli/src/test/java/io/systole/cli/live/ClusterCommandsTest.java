@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -112,7 +112,7 @@ class ClusterCommandsTest extends RehearsedCommands {
         Element before = cluster.document();
         assertEquals(0, type("migrate domU2 xen1"));
         assertEquals(Optional.of(XEN1), host("domU2"));
-        assertTrue(CibDocument.isSame(before, cluster.document()));
+        assertTrue(CibValues.isSame(before, cluster.document()));
         assertNothingStopped();
     }
 

@@ -3,7 +3,7 @@ package io.systole.cli.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.history.CibUpdate;
 import io.systole.pacemaker.journal.Journal;
@@ -33,7 +33,7 @@ class ConfigCommandsTest extends RehearsedCommands {
             write(journal, 60);
             cluster.change(
                     cluster.document(),
-                    CibDocument.withOption(cluster.document(), "no-quorum-policy", "ignore"));
+                    CibValues.withOption(cluster.document(), "no-quorum-policy", "ignore"));
             write(journal, 30);
         }
     }
@@ -63,7 +63,7 @@ class ConfigCommandsTest extends RehearsedCommands {
         assertTrue(err.contains("add --yes"), err);
         assertEquals(0, typeWithJournal("config rollback " + before + " --yes"));
         assertReported("The configuration is that of " + before + ".");
-        assertEquals(Optional.empty(), CibDocument.option(cluster.document(), "no-quorum-policy"));
+        assertEquals(Optional.empty(), CibValues.option(cluster.document(), "no-quorum-policy"));
         assertTrue(Drain.isOn(cluster.document(), XEN2), "the drain is under way, not configured");
         assertEquals(0, typeWithJournal("config rollback " + before));
         assertReported("The configuration is that of " + before + " already.");

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.DependencyGraph;
 import io.systole.control.secret.Disclosure;
 import io.systole.control.text.DependencyTree;
 import io.systole.control.text.Display;
-import io.systole.control.workflow.Bookkeeping;
+import io.systole.control.workflow.TemporaryEntries;
 import java.io.StringReader;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +43,7 @@ class DependCommandTest extends TextbookCommands {
 
     /// The attributes of the constraints that have this one.
     private List<Map<String, String>> constraints(String name, String value) {
-        return CibDocument.entries(cluster.document(), "constraints")
+        return CibValues.entries(cluster.document(), "constraints")
                 .filter(it -> it.attribute(name, "").equals(value))
                 .map(Element::attributes)
                 .toList();
@@ -52,7 +52,7 @@ class DependCommandTest extends TextbookCommands {
     private void expectNoChange(String line, int exitCode, String... parts) {
         Element before = cluster.document();
         expect(line, exitCode, parts);
-        assertTrue(CibDocument.isSame(before, cluster.document()), line);
+        assertTrue(CibValues.isSame(before, cluster.document()), line);
     }
 
     private int stops(String vm) {
@@ -77,7 +77,7 @@ class DependCommandTest extends TextbookCommands {
                 constraints("then", "web").toString());
         expect("depend web --on db --remove", 0, "web starts without waiting for db.");
         expectNoChange("depend web --on db --remove", 0, "There is no such dependency.");
-        assertTrue(CibDocument.isSame(before, cluster.document()));
+        assertTrue(CibValues.isSame(before, cluster.document()));
         assertNothingStopped();
     }
 
@@ -86,11 +86,11 @@ class DependCommandTest extends TextbookCommands {
         Element before = cluster.document();
         expect("depend web --on db --reason ticket-17", 0);
         String lines =
-                Bookkeeping.otherChanges(before, cluster.document(), Disclosure.MASKED).toString();
+                TemporaryEntries.otherChanges(before, cluster.document(), Disclosure.MASKED)
+                        .toString();
         assertTrue(lines.contains("rsc_order order-db-web added"), lines);
         assertEquals(
-                Optional.of("ticket-17"),
-                CibDocument.option(cluster.document(), CibDocument.REASON));
+                Optional.of("ticket-17"), CibValues.option(cluster.document(), CibValues.REASON));
         assertEquals(
                 Long.parseLong(before.attribute("epoch", "")) + 1,
                 Long.parseLong(cluster.document().attribute("epoch", "")));
@@ -152,7 +152,7 @@ class DependCommandTest extends TextbookCommands {
                 10,
                 "0 outages",
                 "db is not running. Until it does, web can't be started");
-        change(document -> CibDocument.withOption(document, "scheduling-policy", "pacemaker"));
+        change(document -> CibValues.withOption(document, "scheduling-policy", "pacemaker"));
         expectNoChange("depend web --on db", 11, "To accept the interruption of web, add --yes.");
         expect("depend web --on db --start-only", 0, "a drain of its host stops it");
         assertEquals(0, stops("web"));
@@ -202,7 +202,7 @@ class DependCommandTest extends TextbookCommands {
             String words, @Nullable String existing, String said) throws Exception {
         for (String policy : List.of("pacemaker", "continuity")) {
             start();
-            change(document -> CibDocument.withOption(document, "scheduling-policy", policy));
+            change(document -> CibValues.withOption(document, "scheduling-policy", policy));
             add("constraints", existing == null ? "" : existing);
             expect("depend " + words, 0, "If db fails, ", said);
             cluster.resourceFaults().crash("db");
@@ -325,8 +325,8 @@ class DependCommandTest extends TextbookCommands {
         expect("undrain kvm1 kvm3 --stay", 0);
         expect("separate web db --remove", 0, "may run on the same host");
         assertEquals(
-                CibDocument.entries(before, "constraints").count(),
-                CibDocument.entries(cluster.document(), "constraints").count());
+                CibValues.entries(before, "constraints").count(),
+                CibValues.entries(cluster.document(), "constraints").count());
         assertNothingStopped();
     }
 
@@ -379,7 +379,7 @@ class DependCommandTest extends TextbookCommands {
                 12,
                 "The rule can't be met without an outage");
         expect("separate web db mail --plan", 10, "stay together on");
-        change(document -> CibDocument.withOption(document, "scheduling-policy", "pacemaker"));
+        change(document -> CibValues.withOption(document, "scheduling-policy", "pacemaker"));
         expectNoChange("separate web db mail --always", 11, "stays down");
     }
 }

@@ -3,7 +3,7 @@ package io.systole.cli.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,7 @@ class DoctorTest extends RehearsedCommands {
 
     @Test
     void withoutFencingVmsMayRunTwice() {
-        cluster = started(document -> CibDocument.withOption(document, "stonith-enabled", "false"));
+        cluster = started(document -> CibValues.withOption(document, "stonith-enabled", "false"));
         isFound(
                 11,
                 "Danger: Fencing is disabled.",
@@ -104,8 +104,7 @@ class DoctorTest extends RehearsedCommands {
 
     @Test
     void optionsThatHurtOneDayAreNamed() {
-        cluster =
-                started(document -> CibDocument.withOption(document, "no-quorum-policy", "ignore"));
+        cluster = started(document -> CibValues.withOption(document, "no-quorum-policy", "ignore"));
         isFound(
                 11,
                 "The cluster ignores the loss of its quorum.",
@@ -118,7 +117,7 @@ class DoctorTest extends RehearsedCommands {
         String before = out;
         cluster.change(
                 cluster.document(),
-                CibDocument.withOption(cluster.document(), "maintenance-mode", "true"));
+                CibValues.withOption(cluster.document(), "maintenance-mode", "true"));
         cluster.runTo(cluster.now().plusSeconds(60));
         assertEquals(11, type("doctor"));
         assertEquals(
@@ -134,8 +133,8 @@ class DoctorTest extends RehearsedCommands {
     void anInterruptedExchangeIsToBeFinishedAndItsMaintenanceModeNotEndedByHand() {
         cluster =
                 started(document ->
-                        CibDocument.withOption(
-                                CibDocument.withOption(document, "maintenance-mode", "TRUE"),
+                        CibValues.withOption(
+                                CibValues.withOption(document, "maintenance-mode", "TRUE"),
                                 "systole-exchange",
                                 "xen2 false"));
         isFound(
@@ -194,7 +193,7 @@ class DoctorTest extends RehearsedCommands {
                         ResourceSettings.with(document, "domU1", "migration-check", "10"));
         cluster.change(
                 cluster.document(),
-                CibDocument.withOption(cluster.document(), "dc-version", "2.1.2"));
+                CibValues.withOption(cluster.document(), "dc-version", "2.1.2"));
         type("doctor");
         assertReported("migration-check has no effect on domU1");
     }

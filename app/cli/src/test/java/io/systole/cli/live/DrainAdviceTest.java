@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.model.NodeName;
@@ -45,9 +45,9 @@ class DrainAdviceTest extends TextbookCommands {
 
     @Test
     void theAdviceFollowsWhatTheClusterDoesWithoutQuorum() {
-        change(document -> CibDocument.withOption(document, "no-quorum-policy", "freeze"));
+        change(document -> CibValues.withOption(document, "no-quorum-policy", "freeze"));
         expect("drain kvm2 kvm3 --yes", 13, "no VM would be recovered any more");
-        change(document -> CibDocument.withOption(document, "no-quorum-policy", "ignore"));
+        change(document -> CibValues.withOption(document, "no-quorum-policy", "ignore"));
         expect("drain kvm2 kvm3", 0, "kvm3 is empty. Shut it down");
     }
 
@@ -92,7 +92,7 @@ class DrainAdviceTest extends TextbookCommands {
         Element before = cluster.document();
         expect("drain kvm2 --yes", 12, "kvm2 can NOT be emptied", "Nothing has been changed.");
         pass(60);
-        assertTrue(CibDocument.isSame(before, cluster.document()));
+        assertTrue(CibValues.isSame(before, cluster.document()));
         assertEquals(Optional.of(KVM2), host("vip"));
     }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cli.command.CommandGroups;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.text.Display;
 import io.systole.control.text.WrappedText;
@@ -63,7 +63,7 @@ class EverydayDetailsTest extends RehearsedCommands {
                 new DaemonReports(
                         Optional.empty(),
                         List.of(),
-                        new HostChecks(
+                        new HostPrechecks(
                                 List.of(), Map.of(), List.of(new NodeName("xen1")), List.of()));
         var snapshot =
                 new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY, reports);

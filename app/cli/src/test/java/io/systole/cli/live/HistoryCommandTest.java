@@ -6,15 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Moment;
+import io.systole.cli.command.TimeArgument;
 import io.systole.cli.history.HistoryCommand;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.history.CibUpdate;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.journal.Journal;
-import io.systole.rehearsal.RehearsedCluster;
+import io.systole.simulated.SimulatedCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -60,18 +60,18 @@ class HistoryCommandTest {
             founding = ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(in, "founding")).root();
         }
         Instant start = Instant.now().minus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS);
-        var usual = RehearsedCluster.Setup.usual(1);
+        var usual = SimulatedCluster.Setup.usual(1);
         var cluster =
-                new RehearsedCluster(
+                new SimulatedCluster(
                         founding,
-                        new RehearsedCluster.Setup(
+                        new SimulatedCluster.Setup(
                                 start, usual.seed(), usual.faults(), usual.scheduling()));
         try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
             cluster.watch(document -> write(journal, cluster.now(), document));
             cluster.powerOn();
             cluster.runTo(start.plusSeconds(600));
             Element document = cluster.document();
-            NodeName host = CibDocument.hosts(document).firstEntry().getKey();
+            NodeName host = CibValues.hosts(document).firstEntry().getKey();
             Element drained = Drain.begin(document, host, cluster.now());
             cluster.change(document, Drain.because(drained, host, "new kernel"));
             cluster.runTo(start.plusSeconds(1200));
@@ -120,10 +120,11 @@ class HistoryCommandTest {
     void momentsAreWrittenAsPeopleDo() {
         Instant now = Instant.parse("2026-01-05T12:00:00Z");
         ZoneId zone = ZoneOffset.ofHours(1);
-        assertEquals(now.minusSeconds(5400), Moment.past("90m", now, zone));
-        assertEquals(Instant.parse("2026-01-03T23:00:00Z"), Moment.past("2026-01-04", now, zone));
+        assertEquals(now.minusSeconds(5400), TimeArgument.past("90m", now, zone));
+        assertEquals(
+                Instant.parse("2026-01-03T23:00:00Z"), TimeArgument.past("2026-01-04", now, zone));
         assertEquals(
                 LocalDateTime.parse("2026-01-04T08:30").atZone(zone).toInstant(),
-                Moment.past("2026-01-04 08:30", now, zone));
+                TimeArgument.past("2026-01-04 08:30", now, zone));
     }
 }

@@ -7,21 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cli.dev.Documents;
 import io.systole.cli.dev.Example;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.history.CibUpdate;
-import io.systole.control.history.Entry;
+import io.systole.control.history.JournalEntry;
 import io.systole.http.ApiServer;
+import io.systole.http.Authenticator;
 import io.systole.http.Listener;
 import io.systole.http.ServedCluster;
-import io.systole.http.SignIn;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.journal.JournalReader;
-import io.systole.rehearsal.Fault;
-import io.systole.rehearsal.Faults;
-import io.systole.rehearsal.RehearsedCluster;
+import io.systole.simulated.Fault;
+import io.systole.simulated.Faults;
+import io.systole.simulated.SimulatedCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,12 +37,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// What the history says of a bad night in the office, from the journal and from a server alike.
 class HistoryOfTroubleTest extends RehearsedCommands {
     @TempDir private Path directory;
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<JournalEntry> entries = new ArrayList<>();
     private int failingMigrations;
 
     @BeforeEach
     void startTheOffice() {
-        var usual = RehearsedCluster.Setup.usual(1);
+        var usual = SimulatedCluster.Setup.usual(1);
         Instant start = Instant.now().minus(Duration.ofHours(5)).truncatedTo(ChronoUnit.SECONDS);
         Faults faults =
                 (call, _) ->
@@ -50,9 +50,9 @@ class HistoryOfTroubleTest extends RehearsedCommands {
                                 ? Optional.of(new Fault.Fails(Fault.Done.NOTHING))
                                 : Optional.empty();
         cluster =
-                new RehearsedCluster(
+                new SimulatedCluster(
                         Documents.read(Example.OFFICE).root(),
-                        new RehearsedCluster.Setup(start, 1, faults, usual.scheduling()));
+                        new SimulatedCluster.Setup(start, 1, faults, usual.scheduling()));
         cluster.powerOn();
         cluster.runTo(start.plusSeconds(900));
         note(cluster.document());
@@ -61,14 +61,14 @@ class HistoryOfTroubleTest extends RehearsedCommands {
 
     private void note(Element document) {
         entries.add(
-                new Entry(
+                new JournalEntry(
                         cluster.now().plusMillis(entries.size()),
                         new CibUpdate(document, Optional.empty())));
     }
 
     private String journal() throws IOException {
         try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
-            for (Entry entry : entries) journal.write(entry.at(), entry.update());
+            for (JournalEntry entry : entries) journal.write(entry.at(), entry.update());
         }
         return " --journal " + directory;
     }
@@ -105,7 +105,7 @@ class HistoryOfTroubleTest extends RehearsedCommands {
     @Test
     void aHostWhosePacemakerStartsAgainIsNotReportedAsLost() throws IOException {
         var own = Element.of("node_state", "id", "1", "uname", "kvm1");
-        note(CibDocument.withStatus(cluster.document(), Element.of("status").adding(own)));
+        note(CibValues.withStatus(cluster.document(), Element.of("status").adding(own)));
         note(cluster.document());
 
         assertEquals(0, type("history" + journal()));
@@ -156,7 +156,7 @@ class HistoryOfTroubleTest extends RehearsedCommands {
                                 "test",
                                 Optional::empty),
                         List.of(new Listener.Loopback(0)),
-                        SignIn.NOBODY)) {
+                        Authenticator.NOBODY)) {
             for (String source : List.of(journal, " --server http://127.0.0.1:" + server.port())) {
                 type("history db" + source);
                 assertTrue(line(host + " was lost;").contains("db"), out);

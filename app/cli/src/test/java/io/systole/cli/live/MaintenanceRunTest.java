@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.MaintenanceRun.State;
@@ -66,7 +66,7 @@ class MaintenanceRunTest extends TextbookCommands {
                 "kvm1: 1 resource moves live");
         expect("maintenance abort --plan", 10, "kvm1: skipped");
         expect("maintenance pause --plan", 10, "kvm1: paused");
-        assertTrue(CibDocument.isSame(before, cluster.document()));
+        assertTrue(CibValues.isSame(before, cluster.document()));
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.cli.Output;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.model.Task;
-import io.systole.rehearsal.Fault;
+import io.systole.simulated.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

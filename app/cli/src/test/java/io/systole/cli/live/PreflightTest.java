@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cli.Output;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,7 +79,7 @@ class PreflightTest extends RehearsedCommands {
         Element before = cluster.document();
         assertEquals(12, type("migrate domU1 xen2 --force"), () -> out + err);
         assertReported("domU1 stays where it is: its migration has failed once to xen2 (" + ERROR);
-        assertTrue(CibDocument.isSame(before, cluster.document()));
+        assertTrue(CibValues.isSame(before, cluster.document()));
     }
 
     @Test

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
-import io.systole.control.workflow.FollowUp;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.MaintenanceRun.State;
+import io.systole.control.workflow.PendingChanges;
 import io.systole.model.Policy;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +47,12 @@ class RebootTest extends RehearsedCommands {
         type("maintenance run xen1 --reboot --timeout 60s");
         type("maintenance status");
         assertReported("xen1: waiting for its reboot");
-        assertEquals(Optional.empty(), FollowUp.due(view()));
+        assertEquals(Optional.empty(), PendingChanges.due(view()));
 
         cluster.runTo(cluster.now().plusSeconds(120));
         assertEquals(
                 MaintenanceRun.State.RETURNING,
-                MaintenanceRun.of(FollowUp.due(view()).orElseThrow()).get(XEN1));
+                MaintenanceRun.of(PendingChanges.due(view()).orElseThrow()).get(XEN1));
     }
 
     @Test
@@ -127,7 +127,7 @@ class RebootTest extends RehearsedCommands {
 
     private void continueAsSystoled() {
         for (int i = 0; i < 20; i++) {
-            FollowUp.due(view()).ifPresent(it -> cluster.change(cluster.document(), it));
+            PendingChanges.due(view()).ifPresent(it -> cluster.change(cluster.document(), it));
             cluster.runTo(cluster.now().plusSeconds(10));
         }
     }
@@ -136,14 +136,14 @@ class RebootTest extends RehearsedCommands {
     void failedWorkIsNotFollowedByAReboot() {
         assertEquals(1, type("maintenance run xen1 --reboot --work false"), () -> out + err);
         assertReported("systole maintenance resume --reboot --work 'false'");
-        assertFalse(CibDocument.isShuttingDown(cluster.document(), XEN1));
+        assertFalse(CibValues.isShuttingDown(cluster.document(), XEN1));
     }
 
     @Test
     void aHostIsNotRebootedIfTheQuorumHasComeToNeedIt() {
         cluster.watch(document -> {
             if (MaintenanceRun.formerBoot(document, XEN1).isPresent()
-                    && !CibDocument.isShuttingDown(document, XEN2))
+                    && !CibValues.isShuttingDown(document, XEN2))
                 cluster.membership().shutDown(XEN2);
         });
         assertEquals(
@@ -156,7 +156,7 @@ class RebootTest extends RehearsedCommands {
     void aHostThatLeavesDuringTheWorkMustStillBoot() {
         cluster.watch(document -> {
             if (MaintenanceRun.formerBoot(document, XEN1).isPresent()
-                    && !CibDocument.isShuttingDown(document, XEN1))
+                    && !CibValues.isShuttingDown(document, XEN1))
                 cluster.membership().shutDown(XEN1);
         });
         type("maintenance run xen1 --reboot --work true --timeout 5m");

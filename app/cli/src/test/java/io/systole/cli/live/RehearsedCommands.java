@@ -3,20 +3,20 @@ package io.systole.cli.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cli.Output;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.command.Failure;
 import io.systole.cli.dev.Documents;
 import io.systole.cli.dev.Example;
-import io.systole.cli.dev.RehearsedTime;
+import io.systole.cli.dev.SimulatedClusterTime;
 import io.systole.control.Cluster;
 import io.systole.control.execution.ClusterTime;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.rehearsal.RehearsedCluster;
+import io.systole.simulated.SimulatedCluster;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -34,18 +34,18 @@ abstract class RehearsedCommands {
     static final NodeName XEN1 = new NodeName("xen1");
     static final NodeName XEN2 = new NodeName("xen2");
 
-    RehearsedCluster cluster = started(document -> document);
+    SimulatedCluster cluster = started(document -> document);
     String out = "";
     String err = "";
 
-    static RehearsedCluster started(UnaryOperator<Element> change) {
-        return started(change, RehearsedCluster::startDaemons);
+    static SimulatedCluster started(UnaryOperator<Element> change) {
+        return started(change, SimulatedCluster::startDaemons);
     }
 
-    static RehearsedCluster started(
-            UnaryOperator<Element> change, Consumer<RehearsedCluster> beforePowerOn) {
+    static SimulatedCluster started(
+            UnaryOperator<Element> change, Consumer<SimulatedCluster> beforePowerOn) {
         Element document = change.apply(Documents.read(Example.FOUNDING).root());
-        var cluster = new RehearsedCluster(document, RehearsedCluster.Setup.usual(1));
+        var cluster = new SimulatedCluster(document, SimulatedCluster.Setup.usual(1));
         beforePowerOn.accept(cluster);
         cluster.powerOn();
         cluster.runTo(cluster.now().plus(Duration.ofMinutes(5)));
@@ -57,7 +57,7 @@ abstract class RehearsedCommands {
     /// @param meanwhile done after a while; then the command is interrupted
     int typeAndInterrupt(String line, Runnable meanwhile) {
         var pauses = new AtomicInteger();
-        var time = new RehearsedTime(cluster);
+        var time = new SimulatedClusterTime(cluster);
         return type(
                 line,
                 new ClusterTime() {
@@ -87,7 +87,7 @@ abstract class RehearsedCommands {
 
     /// Returns the exit code.
     int type(String line) {
-        return type(line, new RehearsedTime(cluster));
+        return type(line, new SimulatedClusterTime(cluster));
     }
 
     private int type(String line, ClusterTime time) {
@@ -157,6 +157,8 @@ abstract class RehearsedCommands {
                 configuration ->
                         configuration.changingChild(
                                 "constraints",
-                                rules -> Edit.without(rules, rule -> rule.id().endsWith("-home"))));
+                                rules ->
+                                        TreeEdit.without(
+                                                rules, rule -> rule.id().endsWith("-home"))));
     }
 }

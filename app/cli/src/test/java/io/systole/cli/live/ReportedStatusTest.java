@@ -16,8 +16,8 @@ import io.systole.control.status.PlacedResource;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.why.WhyReport;
-import io.systole.control.workflow.FailedChecks;
-import io.systole.control.workflow.FollowUp;
+import io.systole.control.workflow.FailedCheckNotes;
+import io.systole.control.workflow.PendingChanges;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -119,7 +119,8 @@ class ReportedStatusTest {
                         .filter(it -> !it.equals(Task.MONITOR))
                         .toList());
         assertEquals(
-                status(view).unhealthy(), FailedChecks.noted(FollowUp.due(view).orElseThrow()));
+                status(view).unhealthy(),
+                FailedCheckNotes.noted(PendingChanges.due(view).orElseThrow()));
     }
 
     private static ClusterView view(String name) throws IOException {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import java.time.Duration;
 import java.util.Optional;
@@ -34,7 +34,7 @@ class ResourceCommandsTest extends RehearsedCommands {
         assertReported("domU2 is stopped on request already.");
         assertEquals(0, type("start domU2"));
         assertReported("domU2 runs on xen2.");
-        assertTrue(CibDocument.isSame(before, cluster.document()));
+        assertTrue(CibValues.isSame(before, cluster.document()));
     }
 
     @Test
@@ -53,7 +53,7 @@ class ResourceCommandsTest extends RehearsedCommands {
         assertReported("domU2 stops on xen2 and starts again there");
         assertReported("domU2 runs on xen2.");
         assertEquals(1, cluster.running().measured("domU2", cluster.now()).stops());
-        assertTrue(CibDocument.isSame(before, cluster.document()));
+        assertTrue(CibValues.isSame(before, cluster.document()));
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -19,8 +19,8 @@ class SbdCommandsTest extends RehearsedCommands {
         cluster =
                 started(document ->
                         change.apply(
-                                CibDocument.withOption(
-                                        CibDocument.withOption(document, "have-watchdog", "true"),
+                                CibValues.withOption(
+                                        CibValues.withOption(document, "have-watchdog", "true"),
                                         "stonith-watchdog-timeout",
                                         "10s")));
     }
@@ -78,7 +78,7 @@ class SbdCommandsTest extends RehearsedCommands {
     @ValueSource(strings = {"ignore", "freeze"})
     void noPolicyKeepsHostsRunningWithoutQuorum(String policy) {
         start(document ->
-                CibDocument.withOption(withThirdHost(document), "no-quorum-policy", policy));
+                CibValues.withOption(withThirdHost(document), "no-quorum-policy", policy));
         type("doctor");
         assertReported("no-quorum-policy=%s keeps no VM running".formatted(policy));
         assertEquals(0, type("drain xen3"), () -> out + err);
@@ -105,7 +105,7 @@ class SbdCommandsTest extends RehearsedCommands {
     @Test
     void withoutItsTimeoutTheWatchdogFencesNoHost() {
         start(document ->
-                CibDocument.withOption(
+                CibValues.withOption(
                         withOnlyDevice(withThirdHost(document), "fence_watchdog"),
                         "stonith-watchdog-timeout",
                         "0"));

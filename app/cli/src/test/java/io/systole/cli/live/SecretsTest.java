@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.history.CibUpdate;
-import io.systole.control.secret.MaskedDocument;
+import io.systole.control.secret.CibMasking;
 import io.systole.control.view.ClusterView;
 import io.systole.http.ApiServer;
+import io.systole.http.Authenticator;
 import io.systole.http.Listener;
 import io.systole.http.ServedCluster;
-import io.systole.http.SignIn;
 import io.systole.model.Policy;
 import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.journal.JournalCopy;
@@ -74,7 +74,7 @@ class SecretsTest extends RehearsedCommands {
                                 "test",
                                 Optional::empty),
                         List.of(new Listener.Loopback(0)),
-                        SignIn.NOBODY);
+                        Authenticator.NOBODY);
     }
 
     @AfterEach
@@ -112,7 +112,7 @@ class SecretsTest extends RehearsedCommands {
 
     private void assertPassword(String password) {
         assertTrue(
-                CibDocument.isSame(withPassword(cluster.document(), password), cluster.document()),
+                CibValues.isSame(withPassword(cluster.document(), password), cluster.document()),
                 password);
     }
 
@@ -168,9 +168,7 @@ class SecretsTest extends RehearsedCommands {
 
     private boolean isSettledIfMasked(Element document) {
         return ClusterView.of(
-                        MaskedDocument.of(document, cluster.now()),
-                        cluster.now(),
-                        Policy.CONTINUITY)
+                        CibMasking.of(document, cluster.now()), cluster.now(), Policy.CONTINUITY)
                 .isSettled();
     }
 

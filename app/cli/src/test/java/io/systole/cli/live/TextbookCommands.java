@@ -8,8 +8,8 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.cli.Output;
 import io.systole.model.NodeName;
-import io.systole.rehearsal.Faults;
-import io.systole.rehearsal.RehearsedCluster;
+import io.systole.simulated.Faults;
+import io.systole.simulated.SimulatedCluster;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -31,7 +31,7 @@ abstract class TextbookCommands extends RehearsedCommands {
             Element document =
                     ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(in, "textbook")).root();
             Faults present = (call, host) -> faults.of(call, host);
-            cluster = new RehearsedCluster(document, RehearsedCluster.Setup.usual(1).with(present));
+            cluster = new SimulatedCluster(document, SimulatedCluster.Setup.usual(1).with(present));
         }
         cluster.powerOn();
         pass(300);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.TargetRole;
 import io.systole.control.request.Progress;
@@ -14,12 +14,12 @@ import io.systole.control.request.RestartResource;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
-import io.systole.control.workflow.FollowUp;
+import io.systole.control.workflow.PendingChanges;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-import io.systole.rehearsal.Fault;
-import io.systole.rehearsal.Faults;
-import io.systole.rehearsal.RehearsedCluster;
+import io.systole.simulated.Fault;
+import io.systole.simulated.Faults;
+import io.systole.simulated.SimulatedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +44,7 @@ class TrueStatusTest extends TextbookCommands {
 
     @Test
     void aHostThatHasNotJoinedYetSaysThatItKnowsNothingAndChangesNothing() {
-        cluster = new RehearsedCluster(cluster.document(), RehearsedCluster.Setup.usual(1));
+        cluster = new SimulatedCluster(cluster.document(), SimulatedCluster.Setup.usual(1));
 
         expect("status", 0, "At risk: this host has not joined the cluster yet");
         assertNotReported("not running");
@@ -56,11 +56,11 @@ class TrueStatusTest extends TextbookCommands {
     @Test
     void aHostThatHasNotJoinedYetDoesNotTakeARestartForDone() {
         Element restarting = new RestartResource("mail").in(cluster.document(), cluster.now());
-        Element withoutStatus = CibDocument.withStatus(restarting, Element.of("status"));
+        Element withoutStatus = CibValues.withStatus(restarting, Element.of("status"));
 
         var view = ClusterView.of(withoutStatus, cluster.now(), Policy.CONTINUITY);
 
-        assertEquals(Optional.empty(), FollowUp.due(view));
+        assertEquals(Optional.empty(), PendingChanges.due(view));
     }
 
     @Test
@@ -246,7 +246,7 @@ class TrueStatusTest extends TextbookCommands {
     void whatTheClusterWouldNotRecoverIsNotProtected() {
         expect("maintenance on web", 0);
         expect("status", 0, "At risk: if kvm1 were lost, web would stay down.");
-        change(document -> CibDocument.withOption(document, "maintenance-mode", "true"));
+        change(document -> CibValues.withOption(document, "maintenance-mode", "true"));
         expect("status", 0, "Unprotected: the cluster is in maintenance mode");
     }
 
@@ -338,7 +338,7 @@ class TrueStatusTest extends TextbookCommands {
     void whatIsDownIsInThePlanAndStartsBeforeAnythingMigrates() {
         expect("drain kvm1 kvm3", 13);
         expect("drain kvm2 --partly --yes", 12);
-        change(document -> CibDocument.withOption(document, "batch-limit", "1"));
+        change(document -> CibValues.withOption(document, "batch-limit", "1"));
         expect(
                 "undrain kvm1 kvm3 --yes",
                 0,

@@ -9,15 +9,15 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.LiveAccess;
 import io.systole.control.Cluster;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LoadReport;
-import io.systole.control.report.MissedCheck;
+import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.Reported;
-import io.systole.control.report.RunCommand;
+import io.systole.control.report.RunCommandState;
 import io.systole.http.ApiServer;
+import io.systole.http.Authenticator;
 import io.systole.http.Listener;
 import io.systole.http.ServedCluster;
-import io.systole.http.SignIn;
 import io.systole.model.Policy;
 import io.systole.pacemaker.journal.JournalReader;
 import io.systole.pacemaker.tools.Programs;
@@ -89,7 +89,7 @@ class UnknownReportsTest extends RehearsedCommands {
                                 new Reported.Unknown<>("no fencer"),
                                 cluster.checks(),
                                 List.of(),
-                                RunCommand.UNKNOWN));
+                                RunCommandState.UNKNOWN));
         type("status");
         assertReported("whether a fencing has failed");
         for (String command : List.of("fence status", "doctor")) {
@@ -111,7 +111,7 @@ class UnknownReportsTest extends RehearsedCommands {
                         "test",
                         Optional::empty);
         try (var server =
-                ApiServer.start(served, List.of(new Listener.Loopback(0)), SignIn.NOBODY)) {
+                ApiServer.start(served, List.of(new Listener.Loopback(0)), Authenticator.NOBODY)) {
             assertEquals(0, type("history --server http://127.0.0.1:" + server.port()), () -> err);
             assertTrue(err.contains("the fencing history can't be read (no fencer)"), err);
         }
@@ -168,7 +168,7 @@ class UnknownReportsTest extends RehearsedCommands {
                 IntStream.range(0, texts.length)
                         .mapToObj(i -> LoadReport.parse(hosts.get(i), texts[i]).orElseThrow())
                         .toList();
-        var checks = new HostChecks(List.of(), Map.of(), List.of(), loads);
+        var checks = new HostPrechecks(List.of(), Map.of(), List.of(), loads);
         answers.put("reports", () -> new DaemonReports(cluster.votes(), List.of(), checks));
     }
 
@@ -188,16 +188,16 @@ class UnknownReportsTest extends RehearsedCommands {
     @Test
     void doctorNamesASilentDaemonOnce() {
         long now = cluster.now().getEpochSecond();
-        for (var reason : List.of(MissedCheck.Reason.NO_REPORT, MissedCheck.Reason.ENDED)) {
+        for (var reason : List.of(MissedPrecheck.Reason.NO_REPORT, MissedPrecheck.Reason.ENDED)) {
             var loads = new ArrayList<LoadReport>();
             loads.add(LoadReport.parse(XEN1, now + " 30 16.00 65536 0.00 0").orElseThrow());
-            if (reason == MissedCheck.Reason.ENDED)
+            if (reason == MissedPrecheck.Reason.ENDED)
                 loads.add(
                         LoadReport.parse(XEN2, (now - 600) + " 30 16.00 65536 0.00 0")
                                 .orElseThrow());
-            var missed = List.of(MissedCheck.of(reason, XEN2, ""));
+            var missed = List.of(MissedPrecheck.of(reason, XEN2, ""));
             var checks =
-                    new HostChecks(
+                    new HostPrechecks(
                             List.of(), Map.of(), List.of(), loads, missed, List.of(), List.of());
             answers.put("reports", () -> new DaemonReports(cluster.votes(), List.of(), checks));
             type("doctor");

@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.cli.dev.RehearsedTime;
-import io.systole.control.edit.CibDocument;
+import io.systole.cli.dev.SimulatedClusterTime;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
+import io.systole.control.execution.IdleWait;
 import io.systole.control.execution.OperatedCluster;
-import io.systole.control.execution.Rest;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-import io.systole.rehearsal.Fault;
+import io.systole.simulated.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,11 +117,12 @@ class WaitCommandTest extends TextbookCommands {
     @Test
     void aDcThatDoesNotAnswerIsWaitedForAlthoughTheCibIsQuiet() throws InterruptedException {
         var operated =
-                new OperatedCluster(cluster, new RehearsedTime(cluster), _ -> Policy.CONTINUITY);
+                new OperatedCluster(
+                        cluster, new SimulatedClusterTime(cluster), _ -> Policy.CONTINUITY);
         Instant back = cluster.now().plusSeconds(30);
         Predicate<NodeName> answers = _ -> cluster.now().isAfter(back);
-        assertFalse(Rest.await(operated, back.minusSeconds(10), answers, _ -> {}).atRest());
-        assertTrue(Rest.await(operated, Instant.MAX, answers, _ -> {}).atRest());
+        assertFalse(IdleWait.await(operated, back.minusSeconds(10), answers, _ -> {}).atRest());
+        assertTrue(IdleWait.await(operated, Instant.MAX, answers, _ -> {}).atRest());
         assertTrue(cluster.now().isAfter(back));
     }
 
@@ -172,7 +173,7 @@ class WaitCommandTest extends TextbookCommands {
         expect("migrate web kvm3 --no-wait", 0);
         Element requested = cluster.document();
         expect("wait --timeout 2m", 75, "Waiting for systoled on the DC to complete a request.");
-        assertTrue(CibDocument.isSame(requested, cluster.document()));
+        assertTrue(CibValues.isSame(requested, cluster.document()));
     }
 
     @Test

@@ -6,9 +6,9 @@ import io.systole.cib.Problem;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cli.Promised;
 import io.systole.cli.request.CheckCommand;
-import io.systole.cli.review.ReviewData;
-import io.systole.control.checkup.Finding;
-import io.systole.control.execution.Rest;
+import io.systole.cli.review.ReviewJson;
+import io.systole.control.diagnosis.Finding;
+import io.systole.control.execution.IdleWait;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.FalseAlarm;
@@ -16,7 +16,7 @@ import io.systole.control.history.HostEvent;
 import io.systole.control.history.Movement;
 import io.systole.control.report.SchedulerNotice;
 import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.xen.Domain;
+import io.systole.control.xen.XenDomain;
 import io.systole.http.json.Json;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
@@ -67,7 +67,7 @@ class PromisedNamesTest {
                     entry("history gaps", ClusterHistory.Gap.class),
                     entry("history hosts", HostEvent.class),
                     entry("history what", Movement.Manner.class),
-                    entry("review", ReviewData.class),
+                    entry("review", ReviewJson.class),
                     entry("simulate cause", ScorePart.Kind.class),
                     entry("simulate ground", InterruptionCause.class),
                     entry("simulate nature", Justification.class),
@@ -77,7 +77,7 @@ class PromisedNamesTest {
                     entry("simulate severity", Problem.Severity.class),
                     entry("simulate step kind", Step.Kind.class),
                     entry("simulate verdict", WhyNot.Verdict.class),
-                    entry("wait", Rest.class));
+                    entry("wait", IdleWait.class));
 
     /// Written as a single value, or in a form of their own.
     private static final List<Class<?>> OPAQUE =
@@ -145,7 +145,7 @@ class PromisedNamesTest {
                         SchedulerNotice.Kind::attribute));
         lines.add(words("systole-run state", MaintenanceRun.State.values(), Object::toString));
         lines.add(words("systole-run remark", MaintenanceRun.Remark.values(), Object::toString));
-        lines.add(words("systole-xen state", Domain.State.values(), Enum::name));
+        lines.add(words("systole-xen state", XenDomain.State.values(), Enum::name));
         return lines.stream().sorted().toList();
     }
 

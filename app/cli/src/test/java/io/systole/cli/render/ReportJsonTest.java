@@ -8,7 +8,7 @@ import io.systole.cib.Problem;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.text.Answers;
-import io.systole.control.view.OperatorWords;
+import io.systole.control.view.OperatorReasonText;
 import io.systole.http.json.Json;
 import io.systole.http.json.JsonReader;
 import io.systole.model.NodeName;
@@ -107,7 +107,7 @@ class ReportJsonTest {
                                                         .stream())
                                         .toList(),
                                 Optional.of(AdvisedImpact.of(impact, () -> advisor)),
-                                OperatorWords.NONE),
+                                OperatorReasonText.NONE),
                         true));
     }
 
@@ -193,7 +193,7 @@ class ReportJsonTest {
                                         List.of(whyNot),
                                         List.of(),
                                         Optional.empty(),
-                                        OperatorWords.NONE),
+                                        OperatorReasonText.NONE),
                                 false));
         var examples = examples(document());
         assertEquals(1, examples.size());

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.command.CommandLines;
 import io.systole.cli.command.Failure;
-import io.systole.cli.files.Documents;
+import io.systole.cli.files.CibFiles;
 import io.systole.pacemaker.tools.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -104,7 +104,7 @@ class ReportCommandTest {
                 "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(archive)));
         assertEquals(
                 "3",
-                Documents.read(archive.toString(), new PrintWriter(said))
+                CibFiles.read(archive.toString(), new PrintWriter(said))
                         .cib()
                         .attribute("epoch", ""));
     }

@@ -5,19 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.control.edit.CibDocument;
-import io.systole.control.review.Diagnosis;
+import io.systole.control.edit.CibValues;
+import io.systole.control.review.InterruptionAssessment;
+import io.systole.control.review.InterruptionTrigger;
 import io.systole.control.review.PastInterruption;
-import io.systole.control.review.ReviewPass;
+import io.systole.control.review.ReviewBuilder;
 import io.systole.control.review.SavedInput;
-import io.systole.control.review.Trigger;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-import io.systole.rehearsal.Fault;
-import io.systole.rehearsal.Faults;
-import io.systole.rehearsal.RehearsedCluster;
-import io.systole.rehearsal.SchedulerCall;
+import io.systole.simulated.Fault;
+import io.systole.simulated.Faults;
+import io.systole.simulated.SchedulerCall;
+import io.systole.simulated.SimulatedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class PolicyInForceTest {
 
     private final List<SavedInput> inputs = new ArrayList<>();
 
-    private List<Diagnosis> afterShutdown(Fault ofMigration) throws IOException {
+    private List<InterruptionAssessment> afterShutdown(Fault ofMigration) throws IOException {
         Element founding;
         try (var in =
                 Files.newInputStream(
@@ -47,14 +47,14 @@ class PolicyInForceTest {
                 };
         Faults faults = (call, _) -> Optional.of(ofMigration).filter(_ -> call.is(Task.MIGRATE_TO));
         var cluster =
-                new RehearsedCluster(
-                        CibDocument.withOption(founding, "scheduling-policy", "continuity"),
-                        RehearsedCluster.Setup.usual(1).with(faults).with(saving));
+                new SimulatedCluster(
+                        CibValues.withOption(founding, "scheduling-policy", "continuity"),
+                        SimulatedCluster.Setup.usual(1).with(faults).with(saving));
         cluster.powerOn();
         cluster.runTo(cluster.now().plusSeconds(60));
         cluster.membership().shutDown(XEN1);
         cluster.runTo(cluster.now().plusSeconds(1800));
-        var pass = new ReviewPass(inputs.getFirst());
+        var pass = new ReviewBuilder(inputs.getFirst());
         inputs.stream().skip(1).forEach(it -> pass.add(it, false));
         return pass.end(Optional.empty()).interruptions().stream()
                 .filter(it -> it.resource().equals("domU1"))
@@ -65,16 +65,16 @@ class PolicyInForceTest {
     @Test
     void aGuestThatDiedInItsMigrationWasNotHealthy() throws IOException {
         assertEquals(
-                List.of(Diagnosis.Kind.FAILED),
+                List.of(InterruptionAssessment.Kind.FAILED),
                 afterShutdown(new Fault.Fails(Fault.Done.CRASHED)).stream()
-                        .map(Diagnosis::kind)
+                        .map(InterruptionAssessment::kind)
                         .toList());
     }
 
     @Test
     void aStopThatOnlyContinuityPlansHasItsCause() throws IOException {
         assertEquals(
-                List.of(Trigger.SHUTDOWN),
+                List.of(InterruptionTrigger.SHUTDOWN),
                 afterShutdown(new Fault.Fails(Fault.Done.NOTHING)).stream()
                         .map(it -> it.origin().trigger())
                         .toList());

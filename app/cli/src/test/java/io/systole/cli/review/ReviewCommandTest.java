@@ -148,7 +148,7 @@ class ReviewCommandTest {
     }
 
     private static ReviewReport holding(int bytes, Path archive) {
-        return new ReviewRun(new ReviewWords(ZoneOffset.UTC), Optional.empty())
+        return new ReviewRun(new ReviewSentences(ZoneOffset.UTC), Optional.empty())
                 .over(List.of(archive), bytes, ProgressBar.hidden());
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.PolicyWord;
+import io.systole.cli.command.PolicyConverter;
 import io.systole.model.Policy;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.Programs.Result;
@@ -104,7 +104,7 @@ class SchedulerCommandTest {
                 new CommandLine(
                         new SchedulerCommand(programs, _ -> Optional.empty(), Duration.ZERO)
                                 .command());
-        line.registerConverter(Policy.class, new PolicyWord());
+        line.registerConverter(Policy.class, new PolicyConverter());
         line.setOut(new PrintWriter(out, true));
         line.setErr(new PrintWriter(err, true));
         line.setExecutionExceptionHandler((wrong, command, _) -> {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.Main;
 import io.systole.cli.command.Failure;
-import io.systole.cli.files.Documents;
+import io.systole.cli.files.CibFiles;
 import io.systole.model.Limits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -93,7 +93,7 @@ class DocumentsTest {
     }
 
     private String epoch(String name) {
-        return Documents.read(name, new PrintWriter(notes)).cib().attribute("epoch", "");
+        return CibFiles.read(name, new PrintWriter(notes)).cib().attribute("epoch", "");
     }
 
     private void assertRefused(byte[] content, String words) throws IOException {
@@ -151,7 +151,7 @@ class DocumentsTest {
                                 + "Thanks")) {
             String name = file("brought", bytes(text));
             assertEquals("5", epoch(name));
-            assertTrue(Documents.isWrapped(Path.of(name)));
+            assertTrue(CibFiles.isWrapped(Path.of(name)));
         }
     }
 

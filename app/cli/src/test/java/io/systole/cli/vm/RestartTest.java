@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.systole.control.view.ClusterView;
-import io.systole.control.workflow.FollowUp;
+import io.systole.control.workflow.PendingChanges;
 import io.systole.model.Policy;
 import java.time.Duration;
 import java.util.List;
@@ -72,8 +72,8 @@ class RestartTest {
     /// As systoled does.
     private static void followUp(VmCluster vms) {
         var cluster = vms.cluster;
-        for (int step = 0; step < 3 && FollowUp.isAwaited(cluster.document()); step++) {
-            FollowUp.due(ClusterView.of(cluster.document(), cluster.now(), Policy.CONTINUITY))
+        for (int step = 0; step < 3 && PendingChanges.isAwaited(cluster.document()); step++) {
+            PendingChanges.due(ClusterView.of(cluster.document(), cluster.now(), Policy.CONTINUITY))
                     .ifPresent(it -> cluster.change(cluster.document(), it));
             vms.pass();
         }

@@ -9,19 +9,19 @@ import io.systole.cib.xml.XmlTreeReader;
 import io.systole.cli.Output;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.command.Failure;
-import io.systole.cli.dev.RehearsedTime;
+import io.systole.cli.dev.SimulatedClusterTime;
 import io.systole.cli.live.ClusterCommands;
 import io.systole.control.Cluster;
 import io.systole.control.definition.StateCopy;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.VmFinding;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.rehearsal.RehearsedCluster;
-import io.systole.rehearsal.SchedulerCall;
+import io.systole.simulated.SchedulerCall;
+import io.systole.simulated.SimulatedCluster;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -70,7 +70,7 @@ final class VmCluster {
             """
                     .formatted(primitive("db"), primitive("app"));
 
-    final RehearsedCluster cluster;
+    final SimulatedCluster cluster;
     final FakeHosts hosts;
     String editor = "false";
     String output = "";
@@ -86,9 +86,9 @@ final class VmCluster {
     VmCluster(Policy policy, UnaryOperator<String> change) {
         this.policy = policy;
         cluster =
-                new RehearsedCluster(
+                new SimulatedCluster(
                         parse(change.apply(CIB)),
-                        RehearsedCluster.Setup.usual(1).with(SchedulerCall.live(policy)));
+                        SimulatedCluster.Setup.usual(1).with(SchedulerCall.live(policy)));
         hosts = new FakeHosts(cluster.running()::runs, this::countChange);
         for (String host : HOSTS)
             for (String vm : List.of("db", "app")) {
@@ -215,12 +215,12 @@ final class VmCluster {
     }
 
     private DaemonReports reports() {
-        HostChecks own = cluster.checks();
+        HostPrechecks own = cluster.checks();
         var all = Stream.concat(own.findings().stream(), findings.stream()).toList();
         return new DaemonReports(
                 cluster.votes(),
                 List.of(),
-                new HostChecks(
+                new HostPrechecks(
                         own.problems(),
                         own.boots(),
                         own.schedulers(),
@@ -248,11 +248,14 @@ final class VmCluster {
     private int type(String line) {
         String[] words = line.split(" ");
         ClusterAccess access =
-                () -> new OperatedCluster(withHosts(), new RehearsedTime(cluster), _ -> policy);
+                () ->
+                        new OperatedCluster(
+                                withHosts(), new SimulatedClusterTime(cluster), _ -> policy);
         var command =
                 new CommandLine(
                         words[0].equals("edit")
-                                ? new EditCommand(access, new Editor(Optional.of(editor))).command()
+                                ? new EditCommand(access, new TextEditor(Optional.of(editor)))
+                                        .command()
                                 : Objects.requireNonNull(ClusterCommands.all(access).get(words[0]))
                                         .get());
         var text = new StringWriter();

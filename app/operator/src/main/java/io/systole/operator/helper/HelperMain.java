@@ -3,7 +3,7 @@ package io.systole.operator.helper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.definition.Definition;
-import io.systole.control.definition.Parsed;
+import io.systole.control.definition.ParseResult;
 import io.systole.pacemaker.helper.HelperService;
 import io.systole.pacemaker.helper.StateFiles;
 import io.systole.pacemaker.tools.Programs;
@@ -81,7 +81,7 @@ public final class HelperMain {
     private static Definition input() throws IOException {
         return switch (Definition.ofGuest(new String(System.in.readAllBytes(), UTF_8))) {
             case Definition it -> it;
-            case Parsed.Invalid it -> throw new IOException(it.in("the domain's XML"));
+            case ParseResult.Invalid it -> throw new IOException(it.in("the domain's XML"));
         };
     }
 }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.systole.cib.document.Element;
 import io.systole.control.access.AccessRights;
 import io.systole.control.access.UserRole;
-import io.systole.http.SignIn;
+import io.systole.http.Authenticator;
 import io.systole.pacemaker.tools.HostGroups;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The users of this host, as Hawk and pcs know them.
-public final class HostUsers implements SignIn {
+public final class HostUsers implements Authenticator {
     /// Where [PasswordCheck] is reached.
     private static final Path PASSWORD_CHECK = Path.of("/run/systole-check-password.sock");
 

@@ -22,7 +22,7 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
     }
 
     /// An element to insert after all other changes have been made.
-    private record Insertion(Draft parent, int position, Draft element) {}
+    private record Insertion(PatchedElement parent, int position, PatchedElement element) {}
 
     /// Empty if the element is not a patch, or has an unknown format.
     public static Optional<Patch> read(Element diff) {
@@ -40,7 +40,7 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
 
     /// Does not compare the versions; that is up to the caller.
     public Result applyTo(Element document) {
-        var draft = new Draft(document);
+        var draft = new PatchedElement(document);
         var insertions = new ArrayList<Insertion>();
         try {
             for (Element change : diff.children())
@@ -57,20 +57,21 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
         return new Result.Patched(target.in(draft.freeze()));
     }
 
-    private static void apply(Element change, Draft root, List<Insertion> insertions)
+    private static void apply(Element change, PatchedElement root, List<Insertion> insertions)
             throws PatchMismatchException {
-        Path path = Path.parse(change.attribute("path", ""));
+        ElementPath path = ElementPath.parse(change.attribute("path", ""));
         switch (change.attribute("operation", "")) {
             case "create" -> {
                 if (change.children().size() != 1)
                     throw new PatchMismatchException("nothing to create in " + path);
-                Draft parent = path.in(root);
+                PatchedElement parent = path.in(root);
                 Element created = change.children().getFirst();
                 // Pacemaker may leave out that a comment is deleted if it creates the same one
                 // elsewhere.
                 if (parent.hasComment(created))
                     throw new PatchMismatchException("the same comment once more in " + path);
-                insertions.add(new Insertion(parent, position(change), new Draft(created)));
+                insertions.add(
+                        new Insertion(parent, position(change), new PatchedElement(created)));
             }
             case "delete" -> delete(change, path, root);
             case "modify" -> {
@@ -82,8 +83,8 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
                 path.in(root).setAttributes(result);
             }
             case "move" -> {
-                Draft moved = path.in(root);
-                Draft parent = path.parent().in(root);
+                PatchedElement moved = path.in(root);
+                PatchedElement parent = path.parent().in(root);
                 parent.remove(moved);
                 parent.add(moved);
                 insertions.add(new Insertion(parent, position(change), moved));
@@ -94,9 +95,9 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
         }
     }
 
-    private static void delete(Element change, Path path, Draft root)
+    private static void delete(Element change, ElementPath path, PatchedElement root)
             throws PatchMismatchException {
-        Optional<Draft> parent = path.parent().find(root);
+        Optional<PatchedElement> parent = path.parent().find(root);
         if (parent.isEmpty()) return;
         if (path.isComment()) parent.get().removeComment(position(change));
         else path.find(root).ifPresent(parent.get()::remove);

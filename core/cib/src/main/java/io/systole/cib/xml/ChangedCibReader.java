@@ -2,8 +2,8 @@ package io.systole.cib.xml;
 
 import io.systole.cib.Cib;
 import io.systole.cib.config.Configuration;
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ final class ChangedCibReader {
                 || !root.attribute("validate-with").equals(original.attribute("validate-with"))
                 || !shared(root).equals(shared(original.root()))) return Optional.empty();
         Element rest =
-                Edit.existingChild(
+                TreeEdit.existingChild(
                         root,
                         it -> it.is("configuration"),
                         it -> it.withChildren(it.children("nodes").toList()));

@@ -2,8 +2,8 @@ package io.systole.cib.xml;
 
 import io.systole.cib.Cib;
 import io.systole.cib.Problem;
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.model.PacemakerVersion;
 import java.io.InputStream;
 import java.io.Reader;
@@ -39,7 +39,7 @@ public final class CibReader {
 
     /// The same for a certain Pacemaker, such as the installed one.
     public static Cib understand(Element root, PacemakerVersion pacemaker) {
-        return understandWithoutComments(Edit.withoutComments(root), pacemaker);
+        return understandWithoutComments(TreeEdit.withoutComments(root), pacemaker);
     }
 
     /// Reads a changed copy of a CIB, for the same Pacemaker. What the two have in common may be shared.

@@ -97,7 +97,7 @@ final class ImplicitIds {
 
     private void claim(String id, Owner owner) {
         Owner earlier = owners.putIfAbsent(id, owner);
-        // Two written ids are a matter for the schema, and for `IdChecks`.
+        // Two written ids are a matter for the schema, and for `IdValidator`.
         if (earlier == null || (earlier.implied().isEmpty() && owner.implied().isEmpty())) return;
         problems.putIfAbsent(
                 id,

@@ -1,8 +1,8 @@
 package io.systole.cib.xml;
 
 import io.systole.cib.Problem;
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.model.Version;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +108,7 @@ final class Schema {
 
     private static Optional<Element> unknownElement(Element root) {
         return root.child("configuration").stream()
-                .flatMap(it -> Edit.withoutComments(it).children().stream())
+                .flatMap(it -> TreeEdit.withoutComments(it).children().stream())
                 .filter(section -> section.is("resources") || section.is("constraints"))
                 .flatMap(Element::everything)
                 .filter(element -> !KNOWN_ELEMENTS.contains(element.name()))

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.systole.cib.Cib;
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import java.io.StringReader;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,7 @@ class ChangedCibReaderTest {
 
     private static Cib adding(Element child, String parent, Cib original) {
         return CibReader.understand(
-                Edit.each(
+                TreeEdit.each(
                         original.root(),
                         it -> it.id().equals(parent) || it.is(parent),
                         it -> it.adding(child)),

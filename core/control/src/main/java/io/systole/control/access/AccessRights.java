@@ -1,7 +1,7 @@
 package io.systole.control.access;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.model.LenientParser;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +26,7 @@ public final class AccessRights {
     /// Whether the lists are in use, and hold for this user.
     static boolean restrict(Element document, String user) {
         return !isSuperuser(user)
-                && CibDocument.option(document, "enable-acl")
+                && CibValues.option(document, "enable-acl")
                         .filter(LenientParser::isTrue)
                         .isPresent();
     }

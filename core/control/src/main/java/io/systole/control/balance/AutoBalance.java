@@ -1,12 +1,12 @@
 package io.systole.control.balance;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.report.LoadReport;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
-import io.systole.control.workflow.FollowUp;
+import io.systole.control.workflow.PendingChanges;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,7 +19,7 @@ public final class AutoBalance {
 
     /// To be asked first: it does not run the scheduler.
     public static boolean isOn(Element document) {
-        return CibDocument.option(document, "balance").filter("auto"::equalsIgnoreCase).isPresent();
+        return CibValues.option(document, "balance").filter("auto"::equalsIgnoreCase).isPresent();
     }
 
     public static Optional<BalanceMove> due(ClusterView view) {
@@ -35,7 +35,7 @@ public final class AutoBalance {
                         .map(LoadReport::host)
                         .toList();
         return measured.containsAll(cluster.clusterNodes())
-                && !FollowUp.isAwaited(view.document())
+                && !PendingChanges.isAwaited(view.document())
                 && cluster.hosts().stream()
                         .allMatch(it ->
                                 view.host(it) instanceof HostState.Active

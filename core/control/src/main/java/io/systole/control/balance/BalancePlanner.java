@@ -1,14 +1,14 @@
 package io.systole.control.balance;
 
 import io.systole.cib.config.ResourceTree;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Dependencies;
+import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceSettings;
-import io.systole.control.edit.Wish;
+import io.systole.control.load.ClusterLoad;
 import io.systole.control.load.HostLoad;
 import io.systole.control.load.LoadLimits;
-import io.systole.control.load.Loads;
-import io.systole.control.report.MissedCheck;
+import io.systole.control.report.MissedPrecheck;
 import io.systole.control.status.HostsAtRisk;
 import io.systole.control.status.MixedSchedulers;
 import io.systole.control.view.ClusterView;
@@ -20,7 +20,7 @@ import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.ResourceImpact;
-import io.systole.simulator.SmallerDocument;
+import io.systole.simulator.CibPruner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,7 +35,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the moves that [Loads] ranks best, and keeps those that the scheduler makes without harm. For one plan.
+/// Takes the moves that [ClusterLoad] ranks best, and keeps those that the scheduler makes without harm. For one plan.
 final class BalancePlanner {
     /// Trials for one move, times the number of resources: a trial takes longer in a larger cluster.
     private static final int TRIAL_BUDGET = 10_000;
@@ -63,10 +63,10 @@ final class BalancePlanner {
     /// Targets by VM.
     private final Map<String, Set<NodeName>> rejected = new HashMap<>();
 
-    private final Map<String, Obstacle> obstacles = new TreeMap<>(NaturalOrder.INSTANCE);
+    private final Map<String, BalanceObstacle> obstacles = new TreeMap<>(NaturalOrder.INSTANCE);
 
     private Snapshot cluster;
-    private Loads loads;
+    private ClusterLoad loads;
     private boolean isIncomplete;
     private @Nullable List<NodeName> atRisk;
 
@@ -85,14 +85,14 @@ final class BalancePlanner {
         if (quick.isEmpty()) planner = new BalancePlanner(view, isAutomatic, moved);
         List<BalanceMove> moves = quick.isPresent() ? quick.get() : planner.oneByOne(mostMoves);
         var notes = new ArrayList<>(planner.notes(moves.isEmpty()));
-        MissedCheck.warnings(missedChecks(view.snapshot(), moves))
+        MissedPrecheck.warnings(missedChecks(view.snapshot(), moves))
                 .forEach(it -> notes.add(it.sentence()));
         return new BalancePlan(moves, notes, loads, planner.loads.loads());
     }
 
-    private static List<MissedCheck> missedChecks(Snapshot cluster, List<BalanceMove> moves) {
-        var missed = new ArrayList<MissedCheck>();
-        for (MissedCheck check : cluster.reports().checks().missed())
+    private static List<MissedPrecheck> missedChecks(Snapshot cluster, List<BalanceMove> moves) {
+        var missed = new ArrayList<MissedPrecheck>();
+        for (MissedPrecheck check : cluster.reports().checks().missed())
             for (BalanceMove move : moves)
                 for (String vm : ResourceSettings.primitives(cluster.document(), move.resource()))
                     if (check.concerns(vm, move.from().host(), move.to().host()))
@@ -116,7 +116,7 @@ final class BalancePlanner {
         this.cluster = view.snapshot();
         this.limits = LoadLimits.of(cluster);
         this.loads =
-                Loads.of(cluster)
+                ClusterLoad.of(cluster)
                         .only(it ->
                                 view.host(it) instanceof HostState.Active
                                         && !view.snapshot().observe().isInMaintenance(it));
@@ -139,7 +139,7 @@ final class BalancePlanner {
     }
 
     private boolean prefersAHost(String primitive) {
-        return CibDocument.entries(view.document(), "constraints")
+        return CibValues.entries(view.document(), "constraints")
                 .anyMatch(it ->
                         it.is("rsc_location")
                                 && List.of(primitive, movable(primitive))
@@ -153,14 +153,14 @@ final class BalancePlanner {
         var moves = new ArrayList<BalanceMove>();
         var targets = new LinkedHashMap<String, NodeName>();
         while (moves.size() < mostMoves) {
-            Optional<Loads.Move> best = candidates().findFirst();
+            Optional<ClusterLoad.Move> best = candidates().findFirst();
             if (best.isEmpty()) break;
             targets.put(best.get().vm().resource(), best.get().target());
             moves.add(accept(best.get(), List.of(best.get()), List.of()));
         }
         if (moves.isEmpty() || targets.keySet().stream().anyMatch(this::isTied))
             return Optional.empty();
-        MoveTrial trial = trial(targets);
+        MoveSimulation trial = trial(targets);
         if (!trial.impact().outages().isEmpty()
                 || trial.failsCheck()
                 || trial.impact().live().size() != moves.size()
@@ -185,7 +185,7 @@ final class BalancePlanner {
     private Optional<BalanceMove> next() {
         int trials = Math.clamp(TRIAL_BUDGET / (states.size() + 1), 10, 100);
         for (int i = 0; i < trials; i++) {
-            Optional<Loads.Move> best = candidates().findFirst();
+            Optional<ClusterLoad.Move> best = candidates().findFirst();
             if (best.isEmpty()) return Optional.empty();
             Optional<BalanceMove> made = attempt(best.get());
             if (made.isPresent()) return made;
@@ -195,7 +195,7 @@ final class BalancePlanner {
     }
 
     /// The best first, without those that are known to fail. A large cluster has enough VMs that move alone.
-    private Stream<Loads.Move> candidates() {
+    private Stream<ClusterLoad.Move> candidates() {
         return loads
                 .candidates(
                         limits,
@@ -210,72 +210,75 @@ final class BalancePlanner {
                 .filter(this::isWorthATrial);
     }
 
-    private boolean isWorthATrial(Loads.Move move) {
+    private boolean isWorthATrial(ClusterLoad.Move move) {
         Set<NodeName> tried = rejected.getOrDefault(move.vm().resource(), Set.of());
         if (tried.contains(move.target()) || tried.size() >= MOST_TARGETS) return false;
-        Optional<Obstacle> evident = evidentObstacle(move);
+        Optional<BalanceObstacle> evident = evidentObstacle(move);
         evident.ifPresent(it -> obstacles.putIfAbsent(move.vm().resource(), it));
         return evident.isEmpty();
     }
 
-    private MoveTrial trial(Map<String, NodeName> targets) {
-        if (cluster == view.snapshot())
-            cluster = cluster.with(SmallerDocument.of(cluster.cib()).root());
-        return MoveTrial.of(cluster, targets);
+    private MoveSimulation trial(Map<String, NodeName> targets) {
+        if (cluster == view.snapshot()) cluster = cluster.with(CibPruner.of(cluster.cib()).root());
+        return MoveSimulation.of(cluster, targets);
     }
 
-    private Optional<Obstacle> evidentObstacle(Loads.Move move) {
+    private Optional<BalanceObstacle> evidentObstacle(ClusterLoad.Move move) {
         Snapshot now = view.snapshot();
         String vm = move.vm().resource();
         String movable = movable(vm);
         PrimitiveState state = states.get(vm);
         if (state == null || !state.migratable() || !state.managed())
-            return Optional.of(Obstacle.NOT_LIVE);
+            return Optional.of(BalanceObstacle.NOT_LIVE);
         if (now.observe()
                 .metaAttribute(vm, "balance")
                 .filter(it -> !LenientParser.isTrue(it))
-                .isPresent()) return Optional.of(Obstacle.EXCLUDED);
-        if (unhealthy.contains(vm)) return Optional.of(Obstacle.UNHEALTHY);
+                .isPresent()) return Optional.of(BalanceObstacle.EXCLUDED);
+        if (unhealthy.contains(vm)) return Optional.of(BalanceObstacle.UNHEALTHY);
         if (state.failedMigrations().stream()
                 .anyMatch(it ->
                         it.at().orElse(it.nextTry()).plus(Duration.ofDays(1)).isAfter(now.now())))
-            return Optional.of(Obstacle.FAILED_BEFORE);
+            return Optional.of(BalanceObstacle.FAILED_BEFORE);
         // On request a VM may move on at once, but not back.
         if (move.vm().isResting()
                 && (isAutomatic
                         || ResourceSettings.reason(now.document(), movable)
                                 .filter(it -> BalanceMove.hasLeft(it, move.target()))
-                                .isPresent())) return Optional.of(Obstacle.RESTING);
-        for (Wish wish : Wish.of(now.document(), movable, now.now()))
-            if (wish.kind() == Wish.Kind.PIN || wish.host().equals(move.target()))
+                                .isPresent())) return Optional.of(BalanceObstacle.RESTING);
+        for (PlacementPin wish : PlacementPin.of(now.document(), movable, now.now()))
+            if (wish.kind() == PlacementPin.Kind.PIN || wish.host().equals(move.target()))
                 return Optional.of(
-                        wish.kind() == Wish.Kind.PIN ? Obstacle.PINNED : Obstacle.NOT_ALLOWED);
+                        wish.kind() == PlacementPin.Kind.PIN
+                                ? BalanceObstacle.PINNED
+                                : BalanceObstacle.NOT_ALLOWED);
         return Optional.empty();
     }
 
     /// Simulates the request and the removal of its rule, and continues from there if there is no problem.
-    private Optional<BalanceMove> attempt(Loads.Move move) {
+    private Optional<BalanceMove> attempt(ClusterLoad.Move move) {
         String vm = move.vm().resource();
         String movable = movable(vm);
-        MoveTrial trial = trial(Map.of(movable, move.target()));
-        if (!trial.impact().outages().isEmpty()) return reject(move, Obstacle.INTERRUPTS);
-        if (!trial.migrates(vm, move.target())) return reject(move, Obstacle.NOT_ALLOWED);
-        if (trial.failsCheck()) return reject(move, Obstacle.FAILS_CHECK);
+        MoveSimulation trial = trial(Map.of(movable, move.target()));
+        if (!trial.impact().outages().isEmpty()) return reject(move, BalanceObstacle.INTERRUPTS);
+        if (!trial.migrates(vm, move.target())) return reject(move, BalanceObstacle.NOT_ALLOWED);
+        if (trial.failsCheck()) return reject(move, BalanceObstacle.FAILS_CHECK);
         List<ResourceImpact.Live> live = trial.impact().live();
-        List<Loads.Move> all =
+        List<ClusterLoad.Move> all =
                 live.stream()
                         .flatMap(one ->
                                 loads.vms().stream()
                                         .filter(it -> it.resource().equals(one.resource()))
-                                        .map(it -> new Loads.Move(it, one.to())))
+                                        .map(it -> new ClusterLoad.Move(it, one.to())))
                         .toList();
         if (!live.stream().allMatch(this::mayMigrate)
                 || all.stream().anyMatch(it -> evidentObstacle(it).isPresent())
-                || !loads.gainsBy(all, limits)) return reject(move, Obstacle.COMPANIONS);
+                || !loads.gainsBy(all, limits)) return reject(move, BalanceObstacle.COMPANIONS);
         ClusterView next = trial.afterwards();
         if (!next.isSettled())
-            return reject(move, prefersAHost(vm) ? Obstacle.PREFERS_HOST : Obstacle.RETURNS);
-        if (!isAsProtected(next, live)) return reject(move, Obstacle.WEAKENS_PROTECTION);
+            return reject(
+                    move,
+                    prefersAHost(vm) ? BalanceObstacle.PREFERS_HOST : BalanceObstacle.RETURNS);
+        if (!isAsProtected(next, live)) return reject(move, BalanceObstacle.WEAKENS_PROTECTION);
         cluster = next.snapshot();
         return Optional.of(
                 accept(move, all, live.stream().map(ResourceImpact.Live::resource).toList()));
@@ -289,9 +292,10 @@ final class BalancePlanner {
 
     /// @param all       the moves that change the load, this one included
     /// @param migrating also the resources whose load is not measured
-    private BalanceMove accept(Loads.Move move, List<Loads.Move> all, List<String> migrating) {
+    private BalanceMove accept(
+            ClusterLoad.Move move, List<ClusterLoad.Move> all, List<String> migrating) {
         String movable = movable(move.vm().resource());
-        Loads before = loads;
+        ClusterLoad before = loads;
         loads = loads.after(all);
         moved.add(move.vm().resource());
         moved.addAll(migrating);
@@ -315,11 +319,11 @@ final class BalancePlanner {
                                 it -> endangered.contains(it.to()) && !before.contains(it.from()));
     }
 
-    private BalanceMove.Effect effect(Loads before, NodeName host) {
+    private BalanceMove.Effect effect(ClusterLoad before, NodeName host) {
         return BalanceMove.Effect.of(before.load(host), loads.load(host));
     }
 
-    private Optional<BalanceMove> reject(Loads.Move move, Obstacle obstacle) {
+    private Optional<BalanceMove> reject(ClusterLoad.Move move, BalanceObstacle obstacle) {
         rejected.computeIfAbsent(move.vm().resource(), _ -> new HashSet<>()).add(move.target());
         obstacles.put(move.vm().resource(), obstacle);
         return Optional.empty();
@@ -346,7 +350,7 @@ final class BalancePlanner {
                             ? "All hosts are full."
                             : "Still full: %s.".formatted(NameList.and(full)));
         obstacles.keySet().removeAll(moved);
-        for (Obstacle obstacle : Obstacle.values()) {
+        for (BalanceObstacle obstacle : BalanceObstacle.values()) {
             var those =
                     obstacles.keySet().stream()
                             .filter(it -> obstacles.get(it) == obstacle)

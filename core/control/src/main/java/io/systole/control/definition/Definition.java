@@ -27,7 +27,7 @@ public record Definition(
         List<String> unchecked,
         Optional<StateCopy> stateCopy,
         boolean isTpmKept)
-        implements Parsed {
+        implements ParseResult {
 
     private static final Pattern NAME =
             Pattern.compile(
@@ -72,7 +72,7 @@ public record Definition(
         return name.find() ? Objects.requireNonNullElse(name.group(1), name.group(2)) : "";
     }
 
-    public static Parsed parse(Kind kind, String text) {
+    public static ParseResult parse(Kind kind, String text) {
         int undecoded = text.indexOf('\uFFFD');
         if (undecoded >= 0) return new Invalid(lineAt(text, undecoded), "this is not UTF-8");
         return switch (kind) {
@@ -82,7 +82,7 @@ public record Definition(
     }
 
     /// Reads the XML that libvirt has of a domain. No agent reads that, so it may have further `<name>` elements in its metadata.
-    public static Parsed ofGuest(String text) {
+    public static ParseResult ofGuest(String text) {
         return DomainXml.parse(text, false);
     }
 

@@ -59,7 +59,7 @@ public final class DomainEditor {
     private Definition result() {
         return switch (DomainXml.parse(xml.text(), false)) {
             case Definition it -> it;
-            case Parsed.Invalid it ->
+            case ParseResult.Invalid it ->
                     throw new IllegalStateException(
                             "a change should leave a valid definition, but " + it.what());
         };

@@ -2,7 +2,7 @@ package io.systole.control.definition;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.definition.Parsed.Invalid;
+import io.systole.control.definition.ParseResult.Invalid;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class DomainXml {
     private DomainXml() {}
 
-    static Parsed parse(String text, boolean isForAgent) {
+    static ParseResult parse(String text, boolean isForAgent) {
         return switch (XmlTreeReader.parse(new StringReader(text), "")) {
             case XmlTreeReader.Parsed.Broken(var problem) ->
                     new Invalid(problem.line(), problem.what());
@@ -22,7 +22,7 @@ final class DomainXml {
         };
     }
 
-    private static Parsed read(Element domain, String text, boolean isForAgent) {
+    private static ParseResult read(Element domain, String text, boolean isForAgent) {
         Optional<Element> name = domain.child("name").filter(_ -> domain.is("domain"));
         if (name.isEmpty())
             return new Invalid(domain.line(), "a <domain> with a <name> is expected");

@@ -1,7 +1,7 @@
 package io.systole.control.definition;
 
 import io.systole.control.definition.HostUse.Role;
-import io.systole.control.definition.Parsed.Invalid;
+import io.systole.control.definition.ParseResult.Invalid;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ final class XenConfig {
 
     private XenConfig() {}
 
-    static Parsed parse(String text) {
+    static ParseResult parse(String text) {
         var settings = new HashMap<String, List<String>>();
         Matcher next = GAP.matcher(text);
         while (next.usePattern(GAP).lookingAt() && next.end() < text.length()) {

@@ -33,7 +33,7 @@ public final class ActiveOnHost {
     public ActiveOnHost(Element document, OperationHistories histories) {
 
         for (String host : histories.nodes()) {
-            boolean isOnline = CibDocument.isOnline(document, new NodeName(host));
+            boolean isOnline = CibValues.isOnline(document, new NodeName(host));
             for (var history : histories.on(host).entrySet()) {
                 if (isActive(history.getValue())) add(host, history.getKey());
                 if (isOnline && history.getValue().stream().anyMatch(ActiveOnHost::isPending)) {
@@ -69,7 +69,7 @@ public final class ActiveOnHost {
     public static List<NodeName> hosts(Element document, String resource) {
         List<String> parts = ResourceSettings.primitives(document, resource);
         ActiveOnHost active = in(document);
-        return CibDocument.hosts(document).keySet().stream()
+        return CibValues.hosts(document).keySet().stream()
                 .filter(host ->
                         active.on(host).stream()
                                 .anyMatch(id -> parts.contains(InstanceName.base(id))))

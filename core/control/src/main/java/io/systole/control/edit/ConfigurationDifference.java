@@ -1,7 +1,7 @@
 package io.systole.control.edit;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.secret.Secrets;
 import io.systole.control.secret.Disclosure;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class ConfigurationDifference {
     }
 
     public static List<String> between(Element before, Element after, Disclosure disclosure) {
-        if (CibDocument.isSame(before, after)) return List.of();
+        if (CibValues.isSame(before, after)) return List.of();
         var difference = new ConfigurationDifference(Secrets.of(before, after), disclosure);
         var old = things(before);
         var now = things(after);
@@ -87,7 +87,7 @@ public final class ConfigurationDifference {
             lines.add(name + " added" + summary(now));
             return;
         }
-        if (Edit.same(old, now)) return;
+        if (TreeEdit.same(old, now)) return;
         var before = settings(old);
         var after = settings(now);
         before.forEach((place, setting) -> {

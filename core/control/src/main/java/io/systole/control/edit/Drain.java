@@ -27,15 +27,15 @@ public final class Drain {
     private Drain() {}
 
     public static boolean isOn(Element document, NodeName host) {
-        return CibDocument.attribute(document, host, "standby")
+        return CibValues.attribute(document, host, "standby")
                 .filter(LenientParser::isTrue)
                 .isPresent();
     }
 
     public static Element begin(Element document, NodeName host, Instant now) {
         String note = now.truncatedTo(ChronoUnit.SECONDS) + ranText(movableOn(document, host));
-        return CibDocument.withAttribute(
-                CibDocument.withAttribute(withoutCancelled(document, host), host, ATTRIBUTE, note),
+        return CibValues.withAttribute(
+                CibValues.withAttribute(withoutCancelled(document, host), host, ATTRIBUTE, note),
                 host,
                 "standby",
                 "on");
@@ -44,47 +44,47 @@ public final class Drain {
     /// The VMs whose migration was cancelled during the drain.
     public static List<String> cancelled(Element document, NodeName host) {
         return CancelledMigrations.parse(
-                CibDocument.attribute(document, host, CancelledMigrations.ATTRIBUTE).orElse(""));
+                CibValues.attribute(document, host, CancelledMigrations.ATTRIBUTE).orElse(""));
     }
 
     /// The VMs stay on the host until the drain is repeated.
     public static Element cancel(Element document, NodeName host, List<String> vms) {
         var all = new LinkedHashSet<>(cancelled(document, host));
         all.addAll(vms);
-        return CibDocument.withAttribute(
+        return CibValues.withAttribute(
                 document, host, CancelledMigrations.ATTRIBUTE, String.join(",", all));
     }
 
     public static Element withoutCancelled(Element document, NodeName host) {
-        return CibDocument.withoutAttribute(document, host, CancelledMigrations.ATTRIBUTE);
+        return CibValues.withoutAttribute(document, host, CancelledMigrations.ATTRIBUTE);
     }
 
     /// Stores the reason for the drain, to be shown in the status.
     public static Element because(Element document, NodeName host, String reason) {
-        return CibDocument.withAttribute(document, host, REASON, reason);
+        return CibValues.withAttribute(document, host, REASON, reason);
     }
 
     public static Element withoutReason(Element document, NodeName host) {
-        return CibDocument.withoutAttribute(document, host, REASON);
+        return CibValues.withoutAttribute(document, host, REASON);
     }
 
     /// The reason for the drain, if one was given.
     public static Optional<String> reason(Element document, NodeName host) {
-        return CibDocument.attribute(document, host, REASON);
+        return CibValues.attribute(document, host, REASON);
     }
 
     /// Ends the standby. The resources that ran there stay on the hosts where they are now.
     public static Element endAlone(Element document, NodeName host) {
-        return withoutNote(CibDocument.withAttribute(document, host, "standby", "off"), host);
+        return withoutNote(CibValues.withAttribute(document, host, "standby", "off"), host);
     }
 
     /// Ends the standby, and moves the resources back that ran there.
     public static Element end(Element document, NodeName host, Instant now) {
-        Element changed = CibDocument.withAttribute(document, host, "standby", "off");
+        Element changed = CibValues.withAttribute(document, host, "standby", "off");
         var active = ActiveOnHost.in(document);
         var there = new ArrayList<>(movable(document, active.on(host)));
         // A pending probe or migration makes a resource count as active on its old host, too.
-        for (NodeName other : CibDocument.hosts(document).keySet())
+        for (NodeName other : CibValues.hosts(document).keySet())
             if (!other.equals(host)) there.removeAll(movable(document, active.on(other)));
         for (String resource : ran(document, host))
             if (!there.contains(resource))
@@ -95,19 +95,19 @@ public final class Drain {
     /// Whether the drain has ended, but resources may still be on their way back.
     public static boolean isReturning(Element document, NodeName host) {
         return !isOn(document, host)
-                && (CibDocument.attribute(document, host, ATTRIBUTE).isPresent()
+                && (CibValues.attribute(document, host, ATTRIBUTE).isPresent()
                         || !cancelled(document, host).isEmpty());
     }
 
     public static Element withoutNote(Element document, NodeName host) {
         return withoutReason(
-                CibDocument.withoutAttribute(withoutCancelled(document, host), host, ATTRIBUTE),
+                CibValues.withoutAttribute(withoutCancelled(document, host), host, ATTRIBUTE),
                 host);
     }
 
     /// When the drain began, if it was noted.
     public static Optional<Instant> since(Element document, NodeName host) {
-        return CibDocument.attribute(document, host, ATTRIBUTE)
+        return CibValues.attribute(document, host, ATTRIBUTE)
                 .flatMap(note -> {
                     try {
                         return Optional.of(Instant.parse(note.split(" ", 2)[0]));
@@ -119,7 +119,7 @@ public final class Drain {
 
     /// The resources that ran there when the drain began.
     public static List<String> ran(Element document, NodeName host) {
-        List<String> noted = parseRan(CibDocument.attribute(document, host, ATTRIBUTE).orElse(""));
+        List<String> noted = parseRan(CibValues.attribute(document, host, ATTRIBUTE).orElse(""));
         if (noted.isEmpty()) return noted;
         // A rule for a resource that has been removed since would be invalid.
         var configured = new HashSet<>(ResourceSettings.ids(document));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The VMs whose definition has been edited since their start. A migration erases the record of a start, so each has a note, which
-/// `FollowUp` removes when it sees a later start.
+/// `PendingChanges` removes when it sees a later start.
 public final class EditedDefinitions {
     /// Stays, and puts the edit into the history of the configuration.
     private static final String EDITED = "definition-edited";
@@ -45,7 +45,7 @@ public final class EditedDefinitions {
         List<String> edited = withNote(document, false);
         if (edited.isEmpty()) return edited;
         var active = ActiveOnHost.in(document);
-        var hosts = CibDocument.hosts(document).keySet();
+        var hosts = CibValues.hosts(document).keySet();
         return edited.stream()
                 .filter(vm -> hosts.stream().anyMatch(it -> active.on(it).contains(vm)))
                 .toList();

@@ -1,7 +1,7 @@
 package io.systole.control.edit;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.model.NodeName;
 import io.systole.model.PacemakerVersion;
 import java.util.List;
@@ -24,21 +24,21 @@ public final class ResourceRelease {
 
     public static Element begin(Element document, String resource) {
         String option = option(document);
-        Element changed = References.removed(document, resource);
-        var former = CibDocument.option(document, option);
+        Element changed = ReferenceRemover.removed(document, resource);
+        var former = CibValues.option(document, option);
         if (resources(document).isEmpty() && former.isPresent())
-            changed = CibDocument.withOption(changed, FORMER, former.get());
+            changed = CibValues.withOption(changed, FORMER, former.get());
         var all =
                 Stream.concat(resources(document).stream(), Stream.of(resource))
                         .distinct()
                         .toList();
         return withOption(
-                CibDocument.withOption(changed, NOTE, String.join(" ", all)), option, "false");
+                CibValues.withOption(changed, NOTE, String.join(" ", all)), option, "false");
     }
 
     /// Those whose removal is not complete.
     public static List<String> resources(Element document) {
-        return CibDocument.option(document, NOTE).stream()
+        return CibValues.option(document, NOTE).stream()
                 .flatMap(it -> Stream.of(it.split(" ")))
                 .toList();
     }
@@ -56,10 +56,10 @@ public final class ResourceRelease {
     /// The online hosts that have a history of a resource that is not configured.
     public static List<NodeName> remembering(Element document, String resource) {
         if (ResourceSettings.find(document, resource).isPresent()) return List.of();
-        return CibDocument.hosts(document).keySet().stream()
-                .filter(host -> CibDocument.isOnline(document, host))
+        return CibValues.hosts(document).keySet().stream()
+                .filter(host -> CibValues.isOnline(document, host))
                 .filter(host ->
-                        CibDocument.nodeState(document, host).stream()
+                        CibValues.nodeState(document, host).stream()
                                 .flatMap(it -> it.children("lrm"))
                                 .flatMap(it -> it.children("lrm_resources"))
                                 .flatMap(it -> it.children("lrm_resource"))
@@ -71,7 +71,7 @@ public final class ResourceRelease {
     public static Element end(Element document) {
         String option = option(document);
         Element restored =
-                CibDocument.option(document, FORMER)
+                CibValues.option(document, FORMER)
                         .map(it -> withOption(document, option, it))
                         .orElseGet(() -> withoutOption(document, option));
         return withoutOption(withoutOption(restored, NOTE), FORMER);
@@ -81,40 +81,40 @@ public final class ResourceRelease {
     public static String option(Element document) {
         String newer = "stop-removed-resources";
         String older = "stop-orphan-resources";
-        boolean hasNewer = CibDocument.option(document, newer).isPresent();
-        boolean hasOlder = CibDocument.option(document, older).isPresent();
+        boolean hasNewer = CibValues.option(document, newer).isPresent();
+        boolean hasOlder = CibValues.option(document, older).isPresent();
         if (hasOlder && !hasNewer) return older;
-        return CibDocument.option(document, "dc-version")
+        return CibValues.option(document, "dc-version")
                 .flatMap(PacemakerVersion::parse)
                 .map(it -> it.nameInsteadOf(newer).orElse(newer))
                 .orElse(hasNewer ? newer : older);
     }
 
     private static Element withOption(Element document, String name, String value) {
-        return CibDocument.option(document, name).isEmpty()
-                ? CibDocument.withOption(document, name, value)
-                : CibDocument.changingSection(
+        return CibValues.option(document, name).isEmpty()
+                ? CibValues.withOption(document, name, value)
+                : CibValues.changingSection(
                         document,
                         "crm_config",
                         sets ->
-                                Edit.existingChild(
+                                TreeEdit.existingChild(
                                         sets,
-                                        set -> Edit.withoutPair(set, name) != set,
+                                        set -> TreeEdit.withoutPair(set, name) != set,
                                         set ->
-                                                Edit.existingChild(
+                                                TreeEdit.existingChild(
                                                         set,
                                                         it -> it.attribute("name", "").equals(name),
                                                         it -> it.with("value", value))));
     }
 
     private static Element withoutOption(Element document, String name) {
-        return CibDocument.changingSection(
+        return CibValues.changingSection(
                 document,
                 "crm_config",
                 sets ->
                         sets.withChildren(
                                 sets.children().stream()
-                                        .map(it -> Edit.withoutPair(it, name))
+                                        .map(it -> TreeEdit.withoutPair(it, name))
                                         .toList()));
     }
 }

@@ -1,7 +1,7 @@
 package io.systole.control.edit;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.model.LenientParser;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class ResourceSettings {
                 document,
                 resource,
                 element ->
-                        Edit.child(
+                        TreeEdit.child(
                                 element,
                                 block ->
                                         block.is("instance_attributes")
@@ -79,7 +79,7 @@ public final class ResourceSettings {
                                         "instance_attributes",
                                         "id",
                                         element.id() + "-instance_attributes"),
-                                block -> Edit.pair(block, name, value)));
+                                block -> TreeEdit.pair(block, name, value)));
     }
 
     public static Element with(Element document, String resource, String name, String value) {
@@ -87,12 +87,12 @@ public final class ResourceSettings {
                 without(document, resource, name),
                 resource,
                 element ->
-                        Edit.child(
+                        TreeEdit.child(
                                 element,
                                 ResourceSettings::appliesAlways,
                                 Element.of(
                                         "meta_attributes", "id", element.id() + "-meta_attributes"),
-                                block -> Edit.pair(block, name, value)));
+                                block -> TreeEdit.pair(block, name, value)));
     }
 
     public static Element without(Element document, String resource, String name) {
@@ -105,7 +105,7 @@ public final class ResourceSettings {
                                 element.children().stream()
                                         .map(child ->
                                                 appliesAlways(child)
-                                                        ? Edit.withoutPair(child, name)
+                                                        ? TreeEdit.withoutPair(child, name)
                                                         : child)
                                         .toList()));
     }
@@ -130,7 +130,7 @@ public final class ResourceSettings {
 
     /// What can be moved on its own: primitives and groups, but not members of groups and fence devices.
     public static Stream<Element> movable(Element document) {
-        return CibDocument.entries(document, "resources")
+        return CibValues.entries(document, "resources")
                 .filter(it -> it.is("primitive") || it.is("group"))
                 .filter(it -> !it.attribute("class", "").equals("stonith"));
     }
@@ -165,7 +165,7 @@ public final class ResourceSettings {
 
     public static Element changing(
             Element document, String resource, UnaryOperator<Element> change) {
-        return CibDocument.changingSection(
+        return CibValues.changingSection(
                 document, "resources", section -> changingBelow(section, resource, change));
     }
 

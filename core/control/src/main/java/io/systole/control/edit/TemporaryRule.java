@@ -1,8 +1,8 @@
 package io.systole.control.edit;
 
 import io.systole.cib.config.RequestedLocation;
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /// A location rule that moves a resource to a host once, and expires by itself. It has the ids and the form of
 /// a rule by `crm_resource --move --lifetime`, so all tools know it.
-/// Its score distinguishes it from a rule that an administrator made with that tool: that is a [Wish], and stays.
+/// Its score distinguishes it from a rule that an administrator made with that tool: that is a [PlacementPin], and stays.
 public final class TemporaryRule {
     private static final Duration LIFETIME = Duration.ofMinutes(30);
     private static final String PREFIX = RequestedLocation.PREFER;
@@ -23,8 +23,8 @@ public final class TemporaryRule {
     /// Unless an administrator has tied the resource to a host with that tool.
     public static Element added(Element document, String resource, NodeName host, Instant now) {
         boolean isPinned =
-                Wish.of(document, resource, now).stream()
-                        .anyMatch(wish -> wish.kind() == Wish.Kind.PIN);
+                PlacementPin.of(document, resource, now).stream()
+                        .anyMatch(wish -> wish.kind() == PlacementPin.Kind.PIN);
         if (isPinned) return document;
         Element constraint =
                 Element.of("rsc_location", "id", PREFIX + resource, "rsc", resource)
@@ -34,18 +34,18 @@ public final class TemporaryRule {
                                         SCORE,
                                         host,
                                         now.plus(LIFETIME)));
-        return CibDocument.changingSection(
+        return CibValues.changingSection(
                 document,
                 "constraints",
-                list -> Edit.childWithId(list, constraint, _ -> constraint));
+                list -> TreeEdit.childWithId(list, constraint, _ -> constraint));
     }
 
     public static Element removed(Element document, String resource) {
-        return CibDocument.changingSection(
+        return CibValues.changingSection(
                 document,
                 "constraints",
                 list ->
-                        Edit.without(
+                        TreeEdit.without(
                                 list, rule -> rule.id().equals(PREFIX + resource) && isOurs(rule)));
     }
 

@@ -12,7 +12,7 @@ import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.LiveReturn;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.MaintenanceRun.State;
-import io.systole.control.workflow.RunTerms;
+import io.systole.control.workflow.RunOptions;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import java.util.ArrayList;
@@ -36,11 +36,11 @@ public final class MaintenanceRequests {
 
     /// Empties these hosts one after the other, and refills each after the work on it. All interruptions are accepted.
     public Optional<String> run(List<NodeName> hosts, boolean isForced) {
-        return run(hosts, document -> isForced ? RunTerms.forced(document) : document);
+        return run(hosts, document -> isForced ? RunOptions.forced(document) : document);
     }
 
     /// The same, but the run pauses before an interruption that is not in this plan.
-    public Optional<String> run(RunPlan accepted, RunTerms terms) {
+    public Optional<String> run(RunPlan accepted, RunOptions terms) {
         return run(
                 accepted.turns().stream().map(RunPlan.Turn::host).toList(),
                 document -> noted(document, accepted, terms));
@@ -58,7 +58,7 @@ public final class MaintenanceRequests {
                 .map(_ -> "Another maintenance run is under way.");
     }
 
-    private Element noted(Element run, RunPlan accepted, RunTerms terms) {
+    private Element noted(Element run, RunPlan accepted, RunOptions terms) {
         return terms.in(accepted.acceptedIn(run), cluster.cluster().reports().checks());
     }
 
@@ -106,7 +106,7 @@ public final class MaintenanceRequests {
                 .or(() -> changeRun(MaintenanceRun::resumed));
     }
 
-    public Optional<String> resume(RunPlan accepted, RunTerms terms) {
+    public Optional<String> resume(RunPlan accepted, RunOptions terms) {
         return changeRun(document -> noted(MaintenanceRun.resumed(document), accepted, terms));
     }
 

@@ -2,14 +2,14 @@ package io.systole.control.execution;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEvents;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
-import io.systole.control.workflow.FailedChecks;
-import io.systole.control.workflow.FollowUp;
+import io.systole.control.workflow.FailedCheckNotes;
+import io.systole.control.workflow.PendingChanges;
 import io.systole.model.Policy;
 import java.time.Duration;
 import java.time.Instant;
@@ -169,11 +169,11 @@ public final class OperatedCluster {
     public Optional<String> dismissFailedChecks(String resource) {
         for (int attempt = 1; ; attempt++) {
             Element basis = document();
-            Element changed = FailedChecks.without(basis, resource);
-            if (CibDocument.isSame(basis, changed)) return Optional.empty();
+            Element changed = FailedCheckNotes.without(basis, resource);
+            if (CibValues.isSame(basis, changed)) return Optional.empty();
             // The clean-up itself changes the configuration: Pacemaker sets last-lrm-refresh.
             Optional<String> refusal = change(basis, changed);
-            if (refusal.isEmpty() || attempt == Submission.ATTEMPTS) return refusal;
+            if (refusal.isEmpty() || attempt == RequestSubmission.ATTEMPTS) return refusal;
         }
     }
 
@@ -182,7 +182,7 @@ public final class OperatedCluster {
     /// @return whether a change was made
     public boolean followUp() {
         ClusterView now = view();
-        return FollowUp.due(now)
+        return PendingChanges.due(now)
                 .map(changed -> change(now.document(), changed).isEmpty())
                 .orElse(false);
     }

@@ -1,14 +1,14 @@
 package io.systole.control.execution;
 
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.execution.OperatedCluster.Event;
 import io.systole.control.history.ClusterEvent;
-import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.request.Progress;
 import io.systole.control.text.WaitingText;
 import io.systole.control.view.ClusterView;
-import io.systole.control.workflow.FailedChecks;
+import io.systole.control.workflow.FailedCheckNotes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ public final class ProgressWatcher {
     private int reported;
     private Instant lastNews;
     private String awaited = "";
-    private List<DomainTrouble> troubles = List.of();
+    private List<LeftoverDomain> troubles = List.of();
 
     /// @param news gets the events from now on, as far as they are in [#scope]
     public ProgressWatcher(OperatedCluster cluster, Consumer<Event> news) {
@@ -57,7 +57,7 @@ public final class ProgressWatcher {
             boolean isChanged = cluster.followUp();
             ClusterView view = cluster.view();
             Progress progress =
-                    CibDocument.isAnyHostOnline(view.document())
+                    CibValues.isAnyHostOnline(view.document())
                             ? goal.apply(view)
                             : Progress.notJoined();
             if (progress instanceof Progress.UnderWay(var note)) {
@@ -86,7 +86,7 @@ public final class ProgressWatcher {
                     boolean isReached =
                             progress instanceof Progress.Done
                                     || progress instanceof Progress.MustStayOn;
-                    return isReached && FailedChecks.isAnyAwaited(view, scope.resources())
+                    return isReached && FailedCheckNotes.isAnyAwaited(view, scope.resources())
                             ? new Progress.UnderWay("")
                             : progress;
                 },
@@ -120,9 +120,9 @@ public final class ProgressWatcher {
     }
 
     private void reportTroubles() {
-        List<DomainTrouble> known = troubles;
+        List<LeftoverDomain> known = troubles;
         troubles = cluster.cluster().domainTroubles();
-        for (DomainTrouble it : troubles) if (!known.contains(it)) cluster.announce(it.sentence());
+        for (LeftoverDomain it : troubles) if (!known.contains(it)) cluster.announce(it.sentence());
     }
 
     private void reportNews() {

@@ -9,7 +9,7 @@ import io.systole.control.request.Request;
 import io.systole.control.request.ResourceRequest;
 import io.systole.control.request.RestoreConfiguration;
 import io.systole.control.request.VmRequest;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
@@ -32,7 +32,7 @@ public final class RequestScope {
         switch (request) {
             case Request.DrainHosts it -> add(it.hosts(), document);
             case Request.UndrainHosts it -> add(it.hosts(), document);
-            case ResourceRequest it -> resources.addAll(Names.parts(document, it.resource()));
+            case ResourceRequest it -> resources.addAll(NameLookup.parts(document, it.resource()));
             case DependencyRequest it -> resources.addAll(it.resources());
             case VmRequest it -> resources.addAll(it.resources());
             case RestoreConfiguration _ -> {}
@@ -43,7 +43,8 @@ public final class RequestScope {
     private void add(List<NodeName> more, Element document) {
         add(more);
         for (NodeName host : more)
-            Drain.ran(document, host).forEach(it -> resources.addAll(Names.parts(document, it)));
+            Drain.ran(document, host)
+                    .forEach(it -> resources.addAll(NameLookup.parts(document, it)));
     }
 
     Set<String> resources() {

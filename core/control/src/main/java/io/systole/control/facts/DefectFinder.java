@@ -1,9 +1,9 @@
 package io.systole.control.facts;
 
 import io.systole.cib.status.HostFact;
-import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.migration.Preflight;
+import io.systole.control.migration.PrecheckPolicy;
+import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -30,7 +30,7 @@ public final class DefectFinder {
         public static List<Vm> all(Snapshot cluster, NodeName host) {
             var states = new HashMap<String, PrimitiveState>();
             cluster.observe().primitives().forEach(it -> states.put(it.id(), it));
-            return Preflight.defined(cluster, host).stream()
+            return PrecheckPolicy.defined(cluster, host).stream()
                     .flatMap(guest ->
                             Optional.ofNullable(states.get(guest.resource()))
                                     .map(it -> of(guest, it))
@@ -71,20 +71,22 @@ public final class DefectFinder {
 
     /// @param results the latest of each host
     /// @param domains those that exist here
-    public void look(List<Vm> vms, Map<NodeName, List<CheckResult>> results, Set<String> domains) {
-        var byHost = new LinkedHashMap<NodeName, Map<String, List<CheckResult>>>();
+    public void look(
+            List<Vm> vms, Map<NodeName, List<PrecheckResult>> results, Set<String> domains) {
+        var byHost = new LinkedHashMap<NodeName, Map<String, List<PrecheckResult>>>();
         results.forEach((it, all) ->
-                byHost.put(it, all.stream().collect(Collectors.groupingBy(CheckResult::resource))));
+                byHost.put(
+                        it, all.stream().collect(Collectors.groupingBy(PrecheckResult::resource))));
         var found = new ArrayList<HostFact.Unfit>();
         var current = new LinkedHashMap<Guest, GuestName>();
         for (Vm vm : vms) {
             Guest guest = vm.guest();
-            var ofVm = new LinkedHashMap<NodeName, List<CheckResult>>();
+            var ofVm = new LinkedHashMap<NodeName, List<PrecheckResult>>();
             byHost.forEach(
                     (it, all) -> ofVm.put(it, all.getOrDefault(guest.resource(), List.of())));
-            List<CheckResult> own = ofVm.getOrDefault(host, List.of());
-            for (CheckResult result : own)
-                if (result instanceof CheckResult.Lacks(var resource, var kind, var subject))
+            List<PrecheckResult> own = ofVm.getOrDefault(host, List.of());
+            for (PrecheckResult result : own)
+                if (result instanceof PrecheckResult.Lacks(var resource, var kind, var subject))
                     new MigrationProblem(resource, host, kind, subject)
                             .asFact()
                             .ifPresent(found::add);
@@ -103,7 +105,7 @@ public final class DefectFinder {
     }
 
     /// A guest keeps its name whatever becomes of the files. Otherwise the host on which it runs knows best.
-    private String domain(Vm vm, Map<NodeName, List<CheckResult>> results, Set<String> domains) {
+    private String domain(Vm vm, Map<NodeName, List<PrecheckResult>> results, Set<String> domains) {
         Guest guest = vm.guest();
         Optional<String> known = Optional.ofNullable(names.get(guest)).map(GuestName::domain);
         var hosts = new ArrayList<>(results.keySet());
@@ -121,11 +123,11 @@ public final class DefectFinder {
     }
 
     /// Without a result of the check it is as hidden as before.
-    private boolean isHidden(Guest guest, String domain, List<CheckResult> own) {
+    private boolean isHidden(Guest guest, String domain, List<PrecheckResult> own) {
         boolean isMissing =
                 own.stream()
                         .anyMatch(it ->
-                                it instanceof CheckResult.Lacks(_, var kind, _)
+                                it instanceof PrecheckResult.Lacks(_, var kind, _)
                                         && kind == MigrationProblem.Kind.DEFINITION_MISSING);
         if (isMissing) return !withoutDefinition(guest).equals(Optional.of(domain));
         return definedName(guest, own)
@@ -137,9 +139,9 @@ public final class DefectFinder {
     }
 
     /// The domain that the agent looks for on a host that has the definition.
-    private static Optional<String> definedName(Guest guest, List<CheckResult> results) {
-        for (CheckResult result : results)
-            if (result instanceof CheckResult.Defined(_, _, var domain))
+    private static Optional<String> definedName(Guest guest, List<PrecheckResult> results) {
+        for (PrecheckResult result : results)
+            if (result instanceof PrecheckResult.Defined(_, _, var domain))
                 return domain.isEmpty() || nameParameter(guest).isPresent()
                         ? withoutDefinition(guest)
                         : Optional.of(domain);

@@ -4,7 +4,7 @@ import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.definition.DeviceChange;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.edit.DefinitionNotes.PendingEdit;
-import io.systole.control.migration.CheckResult;
+import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.VmFinding.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class GuestTracker {
     /// @param isEdited the file has just been edited by hand
     /// @param findings the differences that only an operator can settle
     public record Verdict(
-            DefinitionNotes notes, boolean isEdited, List<CheckResult.Found> findings) {}
+            DefinitionNotes notes, boolean isEdited, List<PrecheckResult.Found> findings) {}
 
     private Map<String, GuestReport> earlier = Map.of();
 
@@ -49,7 +49,7 @@ public final class GuestTracker {
                                 byHand.stream())
                         .toList();
         var outdated = new ArrayList<OutdatedDisk>();
-        var findings = new ArrayList<CheckResult.Found>();
+        var findings = new ArrayList<PrecheckResult.Found>();
         for (DeviceChange change : report.changes()) {
             if (pending.stream()
                     .anyMatch(it ->
@@ -59,7 +59,7 @@ public final class GuestTracker {
             if (change.isOfImage()) outdated.add(change.asOutdatedDisk());
             else
                 findings.add(
-                        new CheckResult.Found(
+                        new PrecheckResult.Found(
                                 report.vm(),
                                 change.kind() == DeviceChange.Kind.MEDIUM
                                         ? Kind.MEDIUM_CHANGED

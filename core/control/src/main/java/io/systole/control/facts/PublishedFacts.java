@@ -2,7 +2,7 @@ package io.systole.control.facts;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.model.NodeName;
 
 /// The attribute with a host's facts, as the CIB has it.
@@ -11,7 +11,7 @@ public final class PublishedFacts {
 
     /// Empty if there is none.
     public static String of(Element document, NodeName host) {
-        return CibDocument.nodeState(document, host).stream()
+        return CibValues.nodeState(document, host).stream()
                 .flatMap(state -> state.children("transient_attributes"))
                 .flatMap(Element::everything)
                 .filter(pair -> pair.attribute("name", "").equals(HostFact.ATTRIBUTE))

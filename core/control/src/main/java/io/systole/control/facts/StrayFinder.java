@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -127,7 +127,7 @@ public final class StrayFinder {
             this.cluster = cluster;
             this.recorded = ActiveOnHost.on(cluster.document(), host);
             for (NodeName other : cluster.clusterNodes())
-                if (!other.equals(host) && CibDocument.isOnline(cluster.document(), other))
+                if (!other.equals(host) && CibValues.isOnline(cluster.document(), other))
                     for (HostFact fact :
                             HostFact.parse(PublishedFacts.of(cluster.document(), other)))
                         if (fact instanceof HostFact.Running it && it.isValid(cluster.now()))

@@ -17,18 +17,18 @@ final class ClusterChanges {
             List<PastOperation> operations,
             List<FalseAlarm> alarms,
             List<PastOperation> removedCopies,
-            CheckChanges.News checks) {}
+            FailedCheckTracker.News checks) {}
 
     private final NewOperations operations = new NewOperations();
     private final FalseAlarms alarms = new FalseAlarms();
     private final MigrationEnds ends = new MigrationEnds();
     private final MembershipChanges membership = new MembershipChanges(ends);
-    private final CheckChanges checks;
+    private final FailedCheckTracker checks;
     private Element last;
 
     ClusterChanges(Element first, Instant at) {
         last = first;
-        checks = new CheckChanges(first);
+        checks = new FailedCheckTracker(first);
         List<PastOperation> earlier = operations.inFirst(first, at);
         for (PastOperation operation : earlier)
             ends.follow(

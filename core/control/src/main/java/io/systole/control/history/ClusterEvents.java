@@ -5,7 +5,7 @@ import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
@@ -40,7 +40,7 @@ public final class ClusterEvents {
 
     public List<ClusterEvent> after(Element document, Instant now) {
         var events = new ArrayList<ClusterEvent>();
-        for (NodeName host : CibDocument.hosts(document).keySet()) {
+        for (NodeName host : CibValues.hosts(document).keySet()) {
             boolean is = Drain.isOn(document, host);
             if (is != Drain.isOn(last, host))
                 events.add(

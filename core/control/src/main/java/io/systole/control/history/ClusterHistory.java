@@ -29,15 +29,14 @@ public record ClusterHistory(
         gaps = List.copyOf(gaps);
     }
 
-    public static ClusterHistory of(PastDocuments past, Instant from, Instant until)
-            throws IOException {
-        var pass = new HistoryPass();
+    public static ClusterHistory of(PastCibs past, Instant from, Instant until) throws IOException {
+        var pass = new HistoryBuilder();
         past.between(from, until, pass);
         return pass.history();
     }
 
-    public static ClusterHistory of(List<Entry> entries) {
-        var pass = new HistoryPass();
+    public static ClusterHistory of(List<JournalEntry> entries) {
+        var pass = new HistoryBuilder();
         entries.forEach(pass);
         return pass.history();
     }

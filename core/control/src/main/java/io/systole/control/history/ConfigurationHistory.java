@@ -2,10 +2,10 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ConfigurationDifference;
 import io.systole.control.secret.Disclosure;
-import io.systole.control.workflow.Bookkeeping;
+import io.systole.control.workflow.TemporaryEntries;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
     ///
     /// @param present the document as it is now, if the cluster can be asked
     public static ConfigurationHistory of(
-            PastDocuments past,
+            PastCibs past,
             Instant from,
             Instant until,
             Optional<Element> present,
@@ -53,7 +53,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
         var pass = new Pass(disclosure);
         past.between(from, until, pass::accept);
         present.ifPresent(it -> {
-            pass.accept(new Entry(until, new CibUpdate(it, Optional.empty())));
+            pass.accept(new JournalEntry(until, new CibUpdate(it, Optional.empty())));
             pass.noteAuthor(it);
         });
         return pass.history();
@@ -88,10 +88,10 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
             return new ConfigurationHistory(all, change -> documents.get(all.indexOf(change)));
         }
 
-        void accept(Entry entry) {
+        void accept(JournalEntry entry) {
             Element document = entry.update().document();
             boolean isChange =
-                    changes.isEmpty() || !CibDocument.isSame(documents.getLast(), document);
+                    changes.isEmpty() || !CibValues.isSame(documents.getLast(), document);
             // A document after a patch still shows who made the change before.
             if (!isChange || entry.update().patch().isPresent()) noteAuthor(document);
             if (isChange) add(entry.at(), document);
@@ -110,7 +110,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
                                             documents.getLast(), document, disclosure),
                             changes.isEmpty()
                                     ? List.of()
-                                    : Bookkeeping.otherChanges(
+                                    : TemporaryEntries.otherChanges(
                                             documents.getLast(), document, disclosure)));
             documents.add(document);
         }

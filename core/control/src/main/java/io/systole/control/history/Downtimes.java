@@ -2,7 +2,7 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.history.Downtime.Cause;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
@@ -40,7 +40,7 @@ final class Downtimes {
     private final Set<Place> unseen = new HashSet<>();
 
     void begin(Element document) {
-        for (NodeName host : CibDocument.hosts(document).keySet())
+        for (NodeName host : CibValues.hosts(document).keySet())
             for (String resource : ActiveOnHost.on(document, host)) places(resource).add(host);
     }
 

@@ -2,8 +2,8 @@ package io.systole.control.history;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.control.secret.Disclosure;
-import io.systole.control.view.OperatorWords;
-import io.systole.control.workflow.Bookkeeping;
+import io.systole.control.view.OperatorReasonText;
+import io.systole.control.workflow.TemporaryEntries;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.explain.Why;
@@ -55,7 +55,7 @@ public record ExplainedDecision(
                 decision.at(),
                 policy,
                 movements,
-                Bookkeeping.otherChanges(decision.previous(), decision.before(), disclosure));
+                TemporaryEntries.otherChanges(decision.previous(), decision.before(), disclosure));
     }
 
     private static List<String> because(
@@ -73,7 +73,8 @@ public record ExplainedDecision(
                         .limit(1)
                         // After a gap the last known document may lead to no move at all.
                         .filter(why -> why.outcome().change().isPresent())
-                        .flatMap(why -> OperatorWords.of(decision.before()).motives(why).stream());
+                        .flatMap(why ->
+                                OperatorReasonText.of(decision.before()).motives(why).stream());
         Stream<String> occasion = decision.occasion(movement).stream();
         if (movement.isAfterLoss()) return occasion.toList();
         var all = Stream.of(ofRequest, occasion, ofScheduler).flatMap(it -> it).distinct().toList();

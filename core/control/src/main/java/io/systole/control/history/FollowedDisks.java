@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OutdatedDisk;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ public record FollowedDisks(Instant at, String resource, String change) {
     }
 
     static List<FollowedDisks> between(Element before, Element after, Instant at) {
-        if (CibDocument.isSame(before, after)) return List.of();
+        if (CibValues.isSame(before, after)) return List.of();
         Map<String, String> earlier = noted(before);
         return noted(after).entrySet().stream()
                 .filter(it -> !it.getValue().equals(earlier.get(it.getKey())))

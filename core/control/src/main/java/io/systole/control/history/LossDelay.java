@@ -1,7 +1,7 @@
 package io.systole.control.history;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.model.LenientParser;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public final class LossDelay {
     private LossDelay() {}
 
     public static Element notedIn(Element document, Duration delay) {
-        return Edit.existingChild(
+        return TreeEdit.existingChild(
                 document,
                 child -> child.is("status"),
                 status -> status.with(ATTRIBUTE, Long.toString(delay.toMillis())));

@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.history.HostEvent.Kind;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
@@ -72,21 +72,21 @@ final class MembershipChanges {
     }
 
     private State state(Element document, NodeName host, @Nullable State was, Instant at) {
-        if (CibDocument.isOnline(document, host)) return State.ONLINE;
-        if (CibDocument.hasLeft(document, host) || was == State.OFF) return State.OFF;
+        if (CibValues.isOnline(document, host)) return State.ONLINE;
+        if (CibValues.hasLeft(document, host) || was == State.OFF) return State.OFF;
         // Where only the controller has ended, all resources keep running.
-        if (CibDocument.isMember(document, host) || isOfStartingPacemaker(document))
+        if (CibValues.isMember(document, host) || isOfStartingPacemaker(document))
             return was == null ? State.OFF : was;
         boolean wasLeaving =
                 was == State.ONLINE
-                        && CibDocument.isShuttingDown(lastOnline.getOrDefault(host, document), host)
+                        && CibValues.isShuttingDown(lastOnline.getOrDefault(host, document), host)
                         && ranOn(host, at).isEmpty();
         return wasLeaving ? State.OFF : State.LOST;
     }
 
     /// Such a document knows nothing yet, not even of its own host.
     private static boolean isOfStartingPacemaker(Element document) {
-        return !CibDocument.isAnyHostOnline(document)
+        return !CibValues.isAnyHostOnline(document)
                 && document.children("status")
                         .flatMap(Element::everything)
                         .noneMatch(it -> it.is("lrm"));

@@ -2,7 +2,7 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
@@ -48,7 +48,7 @@ public record PastDecision(
         if (!CibReader.understand(before).resources().isCloned(movement.resource()))
             return Optional.empty();
         if (Drain.isOn(previous, host)) return Optional.of(host + " is back in service");
-        if (!CibDocument.isOnline(previous, host))
+        if (!CibValues.isOnline(previous, host))
             return Optional.of(host + " has joined the cluster");
         return Optional.empty();
     }

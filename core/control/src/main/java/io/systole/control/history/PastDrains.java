@@ -3,7 +3,7 @@ package io.systole.control.history;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.model.NodeName;
 import java.time.Instant;
@@ -30,7 +30,7 @@ final class PastDrains {
     }
 
     void follow(Element document, Instant at) {
-        for (NodeName host : CibDocument.hosts(document).keySet()) {
+        for (NodeName host : CibValues.hosts(document).keySet()) {
             PastDrain drain = open.get(host);
             if (Drain.isOn(document, host)) {
                 if (drain == null)
@@ -52,8 +52,8 @@ final class PastDrains {
     /// For a moment after an election, a host has no histories.
     private boolean isEmptied(Element document, NodeName host) {
         return !lost.contains(host)
-                && CibDocument.hasJoined(document, host)
-                && CibDocument.nodeState(document, host)
+                && CibValues.hasJoined(document, host)
+                && CibValues.nodeState(document, host)
                         .filter(it -> !ResourceHistory.elementsIn(it).isEmpty())
                         .isPresent()
                 && ActiveOnHost.on(document, host).isEmpty();

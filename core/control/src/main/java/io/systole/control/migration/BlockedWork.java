@@ -4,7 +4,7 @@ import io.systole.cib.status.MigrationReport;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.view.Snapshot;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
@@ -79,7 +79,7 @@ final class BlockedWork {
                         it.disabled()
                                 || it.nodes().stream()
                                         .anyMatch(host ->
-                                                CibDocument.isOnline(now.document(), host)
+                                                CibValues.isOnline(now.document(), host)
                                                         && histories.isUnknownOn(
                                                                 host.value(), resource)));
     }
@@ -112,7 +112,7 @@ final class BlockedWork {
     private boolean isOtherOperationPending() {
         var histories = OperationHistories.of(now.document());
         return histories.nodes().stream()
-                .filter(host -> CibDocument.isOnline(now.document(), new NodeName(host)))
+                .filter(host -> CibValues.isOnline(now.document(), new NodeName(host)))
                 .flatMap(host -> histories.on(host).values().stream())
                 .flatMap(List::stream)
                 .anyMatch(it -> ActiveOnHost.isPending(it) && !it.task().equals(Task.MIGRATE_TO));

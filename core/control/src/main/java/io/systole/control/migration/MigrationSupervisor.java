@@ -4,7 +4,7 @@ import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -25,18 +25,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Follows the migrations of one host through a series of documents. To be used by one thread.
 public final class MigrationSupervisor {
-    /// How long an abort counts towards the limit in [Abort].
+    /// How long an abort counts towards the limit in [AbortPolicy].
     private static final Duration MEMORY = Duration.ofHours(1);
 
     private record Yield(String resource, UrgentWork work, Instant at) {}
 
     private final NodeName host;
     private final Hypervisor hypervisor;
-    private final Reports reports;
+    private final LocalMigrationReports reports;
     private final Consumer<String> log;
 
     /// By transition key.
-    private final Map<String, Departure> departures = new LinkedHashMap<>();
+    private final Map<String, OutgoingMigration> departures = new LinkedHashMap<>();
 
     private final Set<String> ended = new HashSet<>();
     private final List<Yield> yields = new ArrayList<>();
@@ -48,7 +48,7 @@ public final class MigrationSupervisor {
             NodeName host, Hypervisor hypervisor, Predicate<String> writer, Consumer<String> log) {
         this.host = host;
         this.hypervisor = hypervisor;
-        this.reports = new Reports(writer);
+        this.reports = new LocalMigrationReports(writer);
         this.log = log;
     }
 
@@ -60,7 +60,7 @@ public final class MigrationSupervisor {
         // Queued migrations would have to wait for the longest running one.
         else if (!isAnyMigrating) reports.publishDeferred();
         var progress = new TreeMap<String, MigrationProgress>();
-        for (Departure departure : departures.values())
+        for (OutgoingMigration departure : departures.values())
             departure.update(now.now()).ifPresent(it -> progress.put(departure.resource(), it));
         return progress;
     }
@@ -82,11 +82,11 @@ public final class MigrationSupervisor {
                 all.stream()
                         .anyMatch(it ->
                                 it.isPending()
-                                        && CibDocument.isOnline(
+                                        && CibValues.isOnline(
                                                 now.document(), new NodeName(it.host())));
         List<RecordedMigration> own = all.stream().filter(it -> host.isSame(it.host())).toList();
         if (last == null)
-            CibDocument.nodeState(now.document(), host)
+            CibValues.nodeState(now.document(), host)
                     .map(MigrationReport::in)
                     .ifPresent(reports::adopt);
         reports.follow(histories, own);
@@ -123,7 +123,7 @@ public final class MigrationSupervisor {
                         .ifPresent(migration ->
                                 departures.put(
                                         it.transitionKey(),
-                                        new Departure(
+                                        new OutgoingMigration(
                                                 it,
                                                 migration,
                                                 last == null ? now : last,
@@ -131,7 +131,7 @@ public final class MigrationSupervisor {
                                                 hypervisor,
                                                 reports,
                                                 log)));
-        for (Departure it : departures.values())
+        for (OutgoingMigration it : departures.values())
             it.changed(
                     now,
                     yields.stream()
@@ -149,7 +149,9 @@ public final class MigrationSupervisor {
                     .lastPause(guest(operation, now))
                     .ifPresent(it -> reports.defer(new MigrationReport.Paused(key, it)));
         boolean wasAborted =
-                Optional.ofNullable(departures.get(key)).filter(Departure::wasAborted).isPresent();
+                Optional.ofNullable(departures.get(key))
+                        .filter(OutgoingMigration::wasAborted)
+                        .isPresent();
         if (!operation.isDenied() || wasAborted) return;
         Optional<String> error =
                 hypervisor

@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.VmFinding;
@@ -42,12 +42,12 @@ public final class VmFindings {
                                 new VmFinding(
                                         vm,
                                         ActiveOnHost.hosts(document, vm).stream()
-                                                .filter(it -> CibDocument.isOnline(document, it))
+                                                .filter(it -> CibValues.isOnline(document, it))
                                                 .findFirst(),
                                         Kind.DISK_OUTDATED,
                                         disk.describe()));
                     for (NodeName host : notes.outdatedHosts())
-                        if (CibDocument.isOnline(document, host))
+                        if (CibValues.isOnline(document, host))
                             found.add(new VmFinding(vm, Optional.of(host), Kind.COPY_OUTDATED, ""));
                 });
         found.sort(Comparator.comparing(VmFinding::kind));
@@ -56,22 +56,22 @@ public final class VmFindings {
 
     /// @param results by the host that has reported them
     public static List<VmFinding> reported(
-            Map<NodeName, List<CheckResult>> results, Element document) {
+            Map<NodeName, List<PrecheckResult>> results, Element document) {
         if (results.isEmpty()) return List.of();
         var active = ActiveOnHost.in(document);
         var homes = new HashMap<String, NodeName>();
-        for (NodeName host : CibDocument.hosts(document).keySet())
+        for (NodeName host : CibValues.hosts(document).keySet())
             for (String vm : active.on(host)) homes.putIfAbsent(vm, host);
         var found = new ArrayList<VmFinding>();
         var defects = new LinkedHashMap<String, Map<NodeName, HostFact.Unfit>>();
         results.forEach((host, all) -> {
-            for (CheckResult result : all) {
+            for (PrecheckResult result : all) {
                 // A host keeps the state files of a guest that has left it.
-                if (result instanceof CheckResult.Found(var vm, var kind, var subject)
+                if (result instanceof PrecheckResult.Found(var vm, var kind, var subject)
                         && (!(kind.isOfState() || kind == Kind.PAUSED)
                                 || homes.getOrDefault(vm, host).equals(host)))
                     found.add(new VmFinding(vm, Optional.of(host), kind, subject));
-                if (result instanceof CheckResult.Lacks(var vm, var kind, var subject))
+                if (result instanceof PrecheckResult.Lacks(var vm, var kind, var subject))
                     new MigrationProblem(vm, host, kind, subject)
                             .asFact()
                             .ifPresent(it ->
@@ -80,8 +80,8 @@ public final class VmFindings {
             }
         });
         List<NodeName> online =
-                CibDocument.hosts(document).keySet().stream()
-                        .filter(it -> CibDocument.isOnline(document, it))
+                CibValues.hosts(document).keySet().stream()
+                        .filter(it -> CibValues.isOnline(document, it))
                         .toList();
         defects.forEach((vm, byHost) ->
                 withoutHost(vm, Optional.ofNullable(homes.get(vm)), online, byHost)

@@ -1,17 +1,17 @@
 package io.systole.control.output;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.execution.OperatedCluster;
-import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.text.Display;
 import io.systole.control.text.HostStateText;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.control.text.WhyText;
 import io.systole.control.text.WrappedText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
-import io.systole.control.why.Reasons;
+import io.systole.control.why.PlacementExplainer;
 import io.systole.control.why.WhyReport;
 import io.systole.model.NodeName;
 import java.util.List;
@@ -51,7 +51,7 @@ public sealed interface Query {
     private static Optional<String> unknown(String kind, String name, List<String> known) {
         return known.contains(name)
                 ? Optional.empty()
-                : Optional.of(Names.unknown(kind, name, known));
+                : Optional.of(NameLookup.unknown(kind, name, known));
     }
 
     private static List<String> hosts(Snapshot cluster) {
@@ -103,7 +103,7 @@ public sealed interface Query {
         public String text(OperatedCluster cluster, Display display, AnsiColors colors) {
             Snapshot now = cluster.snapshot();
             var text = new StringBuilder();
-            DomainTrouble.about(name, cluster.cluster().domainTroubles())
+            LeftoverDomain.about(name, cluster.cluster().domainTroubles())
                     .forEach(it -> text.append(it.sentence()).append('\n'));
             return text
                     + (hosts(now).contains(name)
@@ -111,7 +111,7 @@ public sealed interface Query {
                                     .paragraph(
                                             HostStateText.why(cluster.view(), new NodeName(name)))
                                     .toString()
-                            : WhyText.render(Reasons.why(now, name), display));
+                            : WhyText.render(PlacementExplainer.why(now, name), display));
         }
 
         @Override
@@ -137,12 +137,13 @@ public sealed interface Query {
         @Override
         public String text(OperatedCluster cluster, Display display, AnsiColors colors) {
             return WhyText.render(
-                    Reasons.whyNot(cluster.snapshot(), resource, new NodeName(host)), display);
+                    PlacementExplainer.whyNot(cluster.snapshot(), resource, new NodeName(host)),
+                    display);
         }
 
         @Override
         public Optional<String> objection(Snapshot cluster) {
-            return Names.swapped(cluster.document(), "why-not", resource, host)
+            return NameLookup.swapped(cluster.document(), "why-not", resource, host)
                     .or(() -> unknown("VM", resource, cluster.resources()))
                     .or(() -> unknown("host", host, hosts(cluster)));
         }
@@ -158,12 +159,11 @@ public sealed interface Query {
 
         /// @param document may lack its status
         public List<String> in(Element document) {
-            Stream<String> hosts =
-                    CibDocument.hosts(document).keySet().stream().map(NodeName::value);
+            Stream<String> hosts = CibValues.hosts(document).keySet().stream().map(NodeName::value);
             return switch (kind) {
                 case hosts -> hosts.toList();
-                case vms -> Names.startable(document);
-                case all -> Stream.concat(Names.startable(document).stream(), hosts).toList();
+                case vms -> NameLookup.startable(document);
+                case all -> Stream.concat(NameLookup.startable(document).stream(), hosts).toList();
             };
         }
 

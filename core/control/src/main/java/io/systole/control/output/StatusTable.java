@@ -1,8 +1,8 @@
 package io.systole.control.output;
 
 import io.systole.control.edit.EditedDefinitions;
+import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceRelease;
-import io.systole.control.edit.Wish;
 import io.systole.control.load.HostLoad;
 import io.systole.control.report.VmFinding;
 import io.systole.control.status.ClusterStatus;
@@ -29,26 +29,26 @@ public final class StatusTable {
 
     private final ClusterView view;
     private final List<HostStatus> hosts;
-    private final List<MachineLine> machines;
+    private final List<VmRow> machines;
     private final AnsiColors ink;
     private final int width;
 
     public StatusTable(
-            ClusterView view, List<HostStatus> hosts, List<MachineLine> machines, AnsiColors ink) {
+            ClusterView view, List<HostStatus> hosts, List<VmRow> machines, AnsiColors ink) {
         this.view = view;
         this.hosts = hosts;
         this.machines = machines;
         this.ink = ink;
         int widest = 4;
         for (HostStatus host : hosts) widest = Math.max(widest, host.name().value().length());
-        for (MachineLine machine : machines) widest = Math.max(widest, machine.name().length());
+        for (VmRow machine : machines) widest = Math.max(widest, machine.name().length());
         this.width = widest + 2;
     }
 
     /// The answer to `systole status`.
     public static String of(
             ClusterStatus status, ClusterView view, AnsiColors ink, Display display) {
-        var machines = status.machines().stream().map(it -> MachineLine.of(it, status)).toList();
+        var machines = status.machines().stream().map(it -> VmRow.of(it, status)).toList();
         var table = new StatusTable(view, status.hosts(), machines, ink);
         var lines = table.obstacles(false);
         MaintenanceText.summary(view.snapshot()).ifPresent(lines::add);
@@ -90,9 +90,9 @@ public final class StatusTable {
                 .toString();
     }
 
-    private static String elsewhere(PlacedResource resource, Wish wish) {
+    private static String elsewhere(PlacedResource resource, PlacementPin wish) {
         return resource.host()
-                .filter(host -> wish.kind() == Wish.Kind.PIN && !host.equals(wish.host()))
+                .filter(host -> wish.kind() == PlacementPin.Kind.PIN && !host.equals(wish.host()))
                 .map(host -> ", but is on " + host)
                 .orElse("");
     }
@@ -173,10 +173,10 @@ public final class StatusTable {
         return lines;
     }
 
-    private List<String> lines(List<MachineLine> shown) {
+    private List<String> lines(List<VmRow> shown) {
         var lines = new ArrayList<String>();
         lines.add(ink.faint(padded("VM") + padded("HOST") + "STATE"));
-        for (MachineLine machine : shown)
+        for (VmRow machine : shown)
             lines.add(
                     padded(machine.name())
                             + padded(machine.host().map(NodeName::value).orElse("–"))
@@ -213,15 +213,15 @@ public final class StatusTable {
                                         : key.hosts().stream()
                                                 .map(NodeName::value)
                                                 .collect(Collectors.joining(" ")),
-                                state(MachineLine.of(members.getFirst())))));
+                                state(VmRow.of(members.getFirst())))));
         return ("\n" + Columns.of(rows)).lines().toList();
     }
 
-    private String state(MachineLine machine) {
+    private String state(VmRow machine) {
         return word(machine) + machine.note().map(note -> ", " + note).orElse("");
     }
 
-    private String word(MachineLine machine) {
+    private String word(VmRow machine) {
         return switch (machine.state()) {
             case RUNNING -> machine.isSuspended() ? ink.bad("suspended") : ink.good("running");
             case MIGRATING ->
@@ -277,11 +277,11 @@ public final class StatusTable {
         };
     }
 
-    private static String target(MachineLine machine) {
+    private static String target(VmRow machine) {
         return machine.target().map(host -> " to " + host).orElse("");
     }
 
-    private String share(MachineLine machine) {
+    private String share(VmRow machine) {
         if (machine.share().isEmpty())
             return machine.lasted().map(it -> ", for " + it.toSeconds() + " s").orElse("");
         int percent = machine.share().get();

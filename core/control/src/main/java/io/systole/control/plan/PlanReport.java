@@ -68,7 +68,7 @@ public record PlanReport(
     public record Blocker(
             String vm, NodeName host, String reason, List<String> remedies, String kind) {}
 
-    public static PlanReport of(Snapshot cluster, Supposition what) {
-        return new PlanMaker(cluster, what).make();
+    public static PlanReport of(Snapshot cluster, WhatIf what) {
+        return new WhatIfPlanner(cluster, what).make();
     }
 }

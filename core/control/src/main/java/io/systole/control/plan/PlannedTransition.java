@@ -4,7 +4,7 @@ import io.systole.control.plan.PlanReport.Manner;
 import io.systole.control.plan.PlanReport.PlannedOutage;
 import io.systole.control.plan.PlanReport.PlannedStep;
 import io.systole.control.plan.Timetable.TimedStep;
-import io.systole.control.view.OperatorWords;
+import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -104,7 +104,7 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
                         fails,
                         reasons.stream()
                                 .findFirst()
-                                .map(OperatorWords.of(cluster)::motives)
+                                .map(OperatorReasonText.of(cluster)::motives)
                                 .orElse(List.of())));
     }
 

@@ -1,20 +1,20 @@
 package io.systole.control.plan;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
-import io.systole.control.edit.Migration;
-import io.systole.control.report.MissedCheck;
+import io.systole.control.edit.MigrationRule;
+import io.systole.control.report.MissedPrecheck;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.ChangePlan.OverriddenPin;
 import io.systole.control.request.ChangePlan.Verdict;
-import io.systole.control.request.DrainOutlook;
+import io.systole.control.request.DrainForecast;
 import io.systole.control.request.Request;
 import io.systole.control.text.Display;
 import io.systole.control.text.ImpactText;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.workflow.RunTerms;
+import io.systole.control.workflow.RunOptions;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -55,12 +55,12 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         Optional<NodeName> current = MaintenanceRun.current(cluster.document());
         var hosts = new ArrayList<>(MaintenanceRun.remaining(cluster.document()));
         current.ifPresent(hosts::remove);
-        boolean isForced = RunTerms.isForced(cluster.document());
+        boolean isForced = RunOptions.isForced(cluster.document());
         if (hosts.isEmpty()) return new RunPlan(List.of(), isForced);
         if (current.isEmpty()) return of(cluster.atRest(), hosts, isForced);
         NodeName host = current.get();
         Snapshot back =
-                CibDocument.isOnline(cluster.document(), host) ? cluster : cluster.withJoined(host);
+                CibValues.isOnline(cluster.document(), host) ? cluster : cluster.withJoined(host);
         return of(after(refill(back, host), host), hosts, isForced);
     }
 
@@ -72,7 +72,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         Snapshot refilled = refill.before().with(refill.changed()).atRest();
         Element document = refilled.document();
         for (String resource : Drain.ran(document, host))
-            document = Migration.end(document, resource);
+            document = MigrationRule.end(document, resource);
         return refilled.with(Drain.endAlone(document, host)).atRest();
     }
 
@@ -91,10 +91,10 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     }
 
     private Optional<String> obstacle(ChangePlan drain, List<NodeName> host) {
-        return DrainOutlook.obstacles(drain, host)
+        return DrainForecast.obstacles(drain, host)
                 .map(it -> drain.withDefects(it, new Request.DrainHosts(host, Optional.empty())))
                 .or(() -> isForced ? Optional.empty() : drain.failedChecks())
-                .or(() -> DrainOutlook.quorum(drain, host).stream().findFirst());
+                .or(() -> DrainForecast.quorum(drain, host).stream().findFirst());
     }
 
     public List<String> lines(Display display) {
@@ -114,7 +114,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .forEach(it -> lines.add(it.sentence()));
         turns.stream().flatMap(it -> it.drain().postCopyWarnings()).distinct().forEach(lines::add);
         var missed = turns.stream().flatMap(it -> it.drain().missedChecks().stream()).toList();
-        MissedCheck.warnings(missed).forEach(it -> lines.add(it.sentence()));
+        MissedPrecheck.warnings(missed).forEach(it -> lines.add(it.sentence()));
         for (Turn turn : turns)
             turn.drain().overriddenPins().forEach(it -> lines.add(it.describe()));
         return lines;
@@ -122,9 +122,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
 
     public List<PlanReport> reports() {
         return turns.stream()
-                .map(it ->
-                        PlanReport.of(
-                                it.drain().before(), Supposition.of(Request.drain(it.host()))))
+                .map(it -> PlanReport.of(it.drain().before(), WhatIf.of(Request.drain(it.host()))))
                 .toList();
     }
 
@@ -136,10 +134,9 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 parts.add(
                         PlanReport.of(
                                 turn.refill().before(),
-                                Supposition.of(
-                                        new Request.UndrainHosts(List.of(turn.host()), false))));
+                                WhatIf.of(new Request.UndrainHosts(List.of(turn.host()), false))));
         if (parts.isEmpty())
-            return PlanReport.of(cluster, new Supposition(List.of(), List.of(), List.of()));
+            return PlanReport.of(cluster, new WhatIf(List.of(), List.of(), List.of()));
         List<PlanReport.PlannedStep> steps = joined(parts, PlanReport::steps);
         List<PlanReport.PlannedOutage> outages = joined(parts, PlanReport::outages);
         return new PlanReport(
@@ -187,7 +184,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     }
 
     private static boolean isAccepted(Element run, Turn turn, String name) {
-        return RunTerms.accepted(run, turn.host()).contains(name);
+        return RunOptions.accepted(run, turn.host()).contains(name);
     }
 
     private static String word(OverriddenPin pin) {
@@ -196,13 +193,13 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
 
     /// Notes the operator's consent to this plan.
     public Element acceptedIn(Element run) {
-        Element changed = isForced ? RunTerms.forced(run) : run;
+        Element changed = isForced ? RunOptions.forced(run) : run;
         for (Turn turn : turns) {
             var names =
                     Stream.concat(
                             turn.interrupted().map(InstanceName::base),
                             turn.drain().overriddenPins().stream().map(RunPlan::word));
-            changed = RunTerms.accepting(changed, turn.host(), names.toList());
+            changed = RunOptions.accepting(changed, turn.host(), names.toList());
         }
         return changed;
     }

@@ -10,14 +10,14 @@ import java.util.Optional;
 public record DaemonReports(
         Optional<Votes> votes,
         Reported<List<PastFencing>> fenceHistory,
-        HostChecks checks,
+        HostPrechecks checks,
         List<TaskFailure> failures,
-        RunCommand runCommand) {
+        RunCommandState runCommand) {
     public static final DaemonReports NONE =
-            new DaemonReports(Optional.empty(), List.of(), HostChecks.NONE);
+            new DaemonReports(Optional.empty(), List.of(), HostPrechecks.NONE);
 
-    public DaemonReports(Optional<Votes> votes, List<PastFencing> fencings, HostChecks checks) {
-        this(votes, new Reported.Known<>(fencings), checks, List.of(), RunCommand.UNKNOWN);
+    public DaemonReports(Optional<Votes> votes, List<PastFencing> fencings, HostPrechecks checks) {
+        this(votes, new Reported.Known<>(fencings), checks, List.of(), RunCommandState.UNKNOWN);
     }
 
     /// Of a cluster that can't be asked.
@@ -26,9 +26,9 @@ public record DaemonReports(
         return new DaemonReports(
                 Optional.empty(),
                 new Reported.Unknown<>(cause),
-                HostChecks.NONE,
+                HostPrechecks.NONE,
                 List.of(failure),
-                RunCommand.UNKNOWN);
+                RunCommandState.UNKNOWN);
     }
 
     /// Those that are known, the latest first.

@@ -1,9 +1,9 @@
 package io.systole.control.request;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
 import io.systole.control.view.ClusterView;
@@ -74,14 +74,14 @@ public record AddVms(
                 Element.of("lrm_resource", "id", vm.id(), "class", "ocf", "provider", "heartbeat")
                         .with("type", vm.definition().kind().agent)
                         .adding(probe);
-        Element host = CibDocument.nodeState(document, vm.host().orElseThrow()).orElseThrow();
+        Element host = CibValues.nodeState(document, vm.host().orElseThrow()).orElseThrow();
         Element probed =
                 host.changingChild(
                         "lrm",
                         lrm ->
                                 lrm.changingChild(
                                         "lrm_resources",
-                                        all -> Edit.childWithId(all, history, _ -> history)));
+                                        all -> TreeEdit.childWithId(all, history, _ -> history)));
         return document.changingChild("status", it -> it.replacing(host, probed));
     }
 

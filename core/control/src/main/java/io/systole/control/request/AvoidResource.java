@@ -2,8 +2,8 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceSettings;
-import io.systole.control.edit.Wish;
 import io.systole.control.view.ClusterView;
 import io.systole.model.NodeName;
 import java.time.Instant;
@@ -19,8 +19,8 @@ public record AvoidResource(String resource, NodeName host, Optional<Instant> un
         return wish().in(ResourceSettings.withoutReason(document, resource), resource);
     }
 
-    private Wish wish() {
-        return new Wish(Wish.Kind.AVOID, host, until);
+    private PlacementPin wish() {
+        return new PlacementPin(PlacementPin.Kind.AVOID, host, until);
     }
 
     @Override

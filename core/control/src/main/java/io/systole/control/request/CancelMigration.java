@@ -5,9 +5,9 @@ import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.Drain;
-import io.systole.control.edit.Migration;
-import io.systole.control.migration.Abort;
-import io.systole.control.text.Names;
+import io.systole.control.edit.MigrationRule;
+import io.systole.control.migration.AbortPolicy;
+import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
@@ -46,12 +46,12 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         Optional<NodeName> drained = source(document).filter(it -> Drain.isOn(document, it));
         if (drained.isPresent())
             return Drain.cancel(
-                    Migration.end(document, movable(document)),
+                    MigrationRule.end(document, movable(document)),
                     drained.get(),
-                    Names.parts(document, resource));
+                    NameLookup.parts(document, resource));
         // A queued migration may begin before the change arrives.
         return source(document)
-                .map(it -> Migration.begin(document, movable(document), it, now))
+                .map(it -> MigrationRule.begin(document, movable(document), it, now))
                 .orElse(document);
     }
 
@@ -62,10 +62,11 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                         .filter(it ->
                                 Drain.isOn(document, it)
                                         && !Drain.cancelled(document, it)
-                                                .containsAll(Names.parts(document, resource)))
+                                                .containsAll(NameLookup.parts(document, resource)))
                         .isPresent();
         boolean isRequested =
-                Migration.isUnderWay(document, movable(document)) && source(document).isPresent();
+                MigrationRule.isUnderWay(document, movable(document))
+                        && source(document).isPresent();
         return running(document).isPresent()
                         || isLeaving
                         || isRequested
@@ -83,7 +84,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         if (hidden.isPresent()) {
             String vm = hidden.get().vm();
             NodeName host = hidden.get().host();
-            if (!Abort.mayBeHiddenOn(host, vm, document))
+            if (!AbortPolicy.mayBeHiddenOn(host, vm, document))
                 return Optional.of(
                         "The new DC can't see whether %s is migrating. If it is, end that with `virsh domjobabort DOMAIN` on %s."
                                 .formatted(vm, host));
@@ -101,7 +102,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
     public List<String> notes(ChangePlan plan) {
         Element document = plan.before().document();
         return possiblyCopying(plan.before())
-                .filter(it -> Abort.mayBeHiddenOn(it.host(), it.vm(), document))
+                .filter(it -> AbortPolicy.mayBeHiddenOn(it.host(), it.vm(), document))
                 .map(it ->
                         "The CIB does not show whether %s is migrating, because a host has joined or the DC has changed. If it is, systoled on %s aborts the migration, unless systoled was restarted or the DC has changed since it began."
                                 .formatted(it.vm(), it.host()))
@@ -114,7 +115,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
 
     private Stream<Hidden> hidden(Element document) {
         var histories = OperationHistories.of(document);
-        return Names.parts(document, resource).stream()
+        return NameLookup.parts(document, resource).stream()
                 .flatMap(vm ->
                         ActiveOnHost.hosts(document, vm).stream().map(host -> new Hidden(vm, host)))
                 .filter(it ->
@@ -134,15 +135,15 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         Snapshot cluster = plan.before();
         var migration = cluster.observe().runningMigration(attempt.resource());
         if (migration.isEmpty()) return Optional.of("it is unclear how far it has come");
-        var obstacle = Abort.obstacle(migration.get(), cluster);
+        var obstacle = AbortPolicy.obstacle(migration.get(), cluster);
         if (obstacle.isPresent()) return obstacle.map(Obstacle::reason);
         return pin(migration.get().source(), plan);
     }
 
     private Optional<String> pin(NodeName source, ChangePlan plan) {
         boolean isCancelled =
-                Names.parts(plan.changed(), resource).stream()
-                        .anyMatch(it -> Abort.isCancelled(it, source, plan.changed()));
+                NameLookup.parts(plan.changed(), resource).stream()
+                        .anyMatch(it -> AbortPolicy.isCancelled(it, source, plan.changed()));
         return isCancelled
                 ? Optional.empty()
                 : Optional.of(
@@ -155,7 +156,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         Element document = view.document();
         Optional<Progress> inDoubt = Progress.ofDoubt(view, resource);
         if (inDoubt.isPresent()) return inDoubt.get();
-        if (Migration.isUnderWay(document, movable(document)) || !view.isSettled(resource))
+        if (MigrationRule.isUnderWay(document, movable(document)) || !view.isSettled(resource))
             return new Progress.UnderWay("");
         Optional<NodeName> host = source(document);
         if (origin.isPresent() && host.isPresent() && !host.equals(origin))
@@ -192,7 +193,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
     }
 
     private Optional<RecordedMigration> running(Element document) {
-        List<String> parts = Names.parts(document, resource);
+        List<String> parts = NameLookup.parts(document, resource);
         return OperationHistories.of(document).migrations().stream()
                 .filter(it -> it.isDeparture() && it.isPending() && parts.contains(it.resource()))
                 .findFirst();
@@ -200,8 +201,8 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
 
     /// The resource itself, or its group.
     private String movable(Element document) {
-        return Names.movable(document).stream()
-                .filter(it -> Names.parts(document, it).contains(resource))
+        return NameLookup.movable(document).stream()
+                .filter(it -> NameLookup.parts(document, it).contains(resource))
                 .findFirst()
                 .orElse(resource);
     }

@@ -2,23 +2,23 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
-import io.systole.control.edit.Migration;
+import io.systole.control.edit.MigrationRule;
+import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceSettings;
-import io.systole.control.edit.Wish;
-import io.systole.control.migration.Abort;
-import io.systole.control.migration.Preflight;
+import io.systole.control.migration.AbortPolicy;
+import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.report.MigrationProblem;
-import io.systole.control.report.MissedCheck;
+import io.systole.control.report.MissedPrecheck;
 import io.systole.control.text.Answers;
 import io.systole.control.text.Display;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.ImpactText;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.control.text.WhyText;
 import io.systole.control.text.WrappedText;
-import io.systole.control.view.OperatorWords;
+import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ForcedMigrations;
 import io.systole.model.InstanceName;
@@ -26,15 +26,15 @@ import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.explain.WhyNot;
-import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.Transfer;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Live;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
-import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
@@ -135,11 +135,11 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     /// The running migrations that the change cancels. Only `systoled` can abort them; the scheduler would finish them.
     private static Stream<RunningMigration> cancelled(Snapshot before, Element changed) {
         Snapshot after = before.with(changed);
-        return Abort.candidates(before).stream()
+        return AbortPolicy.candidates(before).stream()
                 .filter(it ->
-                        Abort.isCancelled(it, after)
-                                && !Abort.isCancelled(it, before)
-                                && Abort.obstacle(it, before).isEmpty());
+                        AbortPolicy.isCancelled(it, after)
+                                && !AbortPolicy.isCancelled(it, before)
+                                && AbortPolicy.obstacle(it, before).isEmpty());
     }
 
     private static boolean isSupervised(RunningMigration migration, Snapshot cluster) {
@@ -153,9 +153,9 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// The reported defects that keep a requested move from happening.
     List<MigrationProblem> defectsOfMove(String resource, NodeName target) {
-        List<String> parts = Names.parts(changed, resource);
+        List<String> parts = NameLookup.parts(changed, resource);
         boolean applies =
-                Migration.target(changed, resource).equals(Optional.of(target))
+                MigrationRule.target(changed, resource).equals(Optional.of(target))
                         && !ForcedMigrations.obstacles(before, parts, List.of(target)).isEmpty();
         return applies ? ForcedMigrations.obstacles(after(), parts, List.of(target)) : List.of();
     }
@@ -164,14 +164,14 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         if (!impact.stays().isEmpty() || !blockingDoubts().isEmpty()) return Verdict.BLOCKED;
         if (!outages().isEmpty()) return Verdict.OUTAGE;
         boolean isNothing =
-                CibDocument.isSame(before.document(), changed)
+                CibValues.isSame(before.document(), changed)
                         && impact.live().isEmpty()
                         && impact.leaving().isEmpty();
         return isNothing ? Verdict.NOTHING : Verdict.LIVE;
     }
 
     /// Doubts that keep a VM on a drained host until an operator acts.
-    public List<Doubt> blockingDoubts() {
+    public List<UncertainVm> blockingDoubts() {
         return impact.doubts().stream()
                 .filter(it -> !it.endsByItself())
                 .filter(it ->
@@ -190,7 +190,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         List<String> requested =
                 request.isConsent()
                         ? request.stopped().stream()
-                                .flatMap(it -> Names.parts(changed, it).stream())
+                                .flatMap(it -> NameLookup.parts(changed, it).stream())
                                 .toList()
                         : List.of();
         var interrupted = new ArrayList<>(outages());
@@ -208,7 +208,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// Whether a part of the resource migrates away from the host, or is stopped there.
     boolean leaves(String resource, NodeName host) {
-        List<String> parts = Names.parts(changed, resource);
+        List<String> parts = NameLookup.parts(changed, resource);
         return impact.live().stream()
                         .anyMatch(it -> it.from().equals(host) && parts.contains(it.resource()))
                 || outages().stream()
@@ -228,7 +228,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         var pins = new ArrayList<OverriddenPin>();
         for (NodeName host : before.hosts()) {
             if (Drain.isOn(before.document(), host) || !Drain.isOn(changed, host)) continue;
-            for (String resource : Wish.pinnedTo(changed, host, before.now()))
+            for (String resource : PlacementPin.pinnedTo(changed, host, before.now()))
                 if (leaves(resource, host))
                     pins.add(
                             new OverriddenPin(
@@ -249,10 +249,10 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// The checks that these migrations lack.
-    public List<MissedCheck> missedChecks() {
-        List<MissedCheck> missed = before.reports().checks().missed();
+    public List<MissedPrecheck> missedChecks() {
+        List<MissedPrecheck> missed = before.reports().checks().missed();
         if (missed.isEmpty()) return missed;
-        Set<String> vms = Preflight.vms(before.cib());
+        Set<String> vms = PrecheckPolicy.vms(before.cib());
         var live = impact.live().stream().filter(it -> vms.contains(it.resource())).toList();
         return missed.stream()
                 .map(check ->
@@ -308,7 +308,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         postCopyWarnings().forEach(notes::add);
         new GuestLosses(this).warnings().forEach(notes::add);
         if (request.isChecked())
-            MissedCheck.warnings(missedChecks()).forEach(it -> notes.add(it.sentence()));
+            MissedPrecheck.warnings(missedChecks()).forEach(it -> notes.add(it.sentence()));
         notes.addAll(request.notes(this));
         return notes;
     }
@@ -398,7 +398,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// Why a resource that shall be stopped would keep running.
     Optional<String> whyNotStopped(String resource) {
-        List<String> parts = Names.parts(before.document(), resource);
+        List<String> parts = NameLookup.parts(before.document(), resource);
         boolean isStopped =
                 impact.outages().stream()
                         .anyMatch(outage -> parts.contains(InstanceName.base(outage.resource())));
@@ -414,7 +414,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                                         List.of(),
                                                         List.of(),
                                                         Optional.empty(),
-                                                        OperatorWords.of(before)))
+                                                        OperatorReasonText.of(before)))
                                         .strip()));
     }
 
@@ -427,12 +427,12 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// Why a resource would leave the host to which it has been moved as soon as the temporary rule is removed.
     static Optional<String> whyNotStaying(Snapshot arrived, String resource, NodeName host) {
-        return away(arrived.with(Migration.end(arrived.document(), resource)), resource, host)
+        return away(arrived.with(MigrationRule.end(arrived.document(), resource)), resource, host)
                 .map(answer ->
                         "It would move back immediately: "
                                 + String.join(
                                         "; ",
-                                        OperatorWords.of(arrived)
+                                        OperatorReasonText.of(arrived)
                                                 .sentences(answer.answer().obstacles()))
                                 + "."
                                 + answer.fix()
@@ -445,15 +445,16 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .map(answer ->
                         WhyText.render(
                                         Answers.whyNot(
-                                                Optional.of(answer), OperatorWords.of(cluster)))
+                                                Optional.of(answer),
+                                                OperatorReasonText.of(cluster)))
                                 .strip());
     }
 
     /// The reasons, if the resource would not run there.
-    private static Optional<Advised<WhyNot>> away(
+    private static Optional<AdvisedAnswer<WhyNot>> away(
             Snapshot cluster, String resource, NodeName host) {
         return Advisor.of(cluster.schedule())
-                .whyNot(Names.parts(cluster.document(), resource).getFirst(), host)
+                .whyNot(NameLookup.parts(cluster.document(), resource).getFirst(), host)
                 .filter(answer -> !answer.answer().verdict().isThere());
     }
 }

@@ -1,13 +1,13 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.control.view.Snapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A clean-up erases operation histories. For a VM in [Doubt] that needs the operator's consent.
+/// A clean-up erases operation histories. For a VM in [UncertainVm] that needs the operator's consent.
 public final class CleanUpRisk {
     private CleanUpRisk() {}
 
@@ -16,12 +16,12 @@ public final class CleanUpRisk {
         Element document = cluster.document();
         // Pacemaker cleans up the whole group or clone of a member.
         List<String> erased =
-                Names.startable(document).stream()
-                        .map(it -> Names.parts(document, it))
+                NameLookup.startable(document).stream()
+                        .map(it -> NameLookup.parts(document, it))
                         .filter(it -> it.contains(resource))
                         .flatMap(List::stream)
                         .toList();
-        List<String> parts = Names.parts(document, resource);
+        List<String> parts = NameLookup.parts(document, resource);
         String risks =
                 cluster.observe().primitives().stream()
                         .filter(it -> parts.contains(it.id()) || erased.contains(it.id()))

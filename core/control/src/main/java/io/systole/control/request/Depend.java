@@ -1,9 +1,9 @@
 package io.systole.control.request;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Dependencies.Ordering;
 import io.systole.control.edit.DependencyGraph;
 import io.systole.control.edit.DependencyGraph.Effect;
@@ -45,10 +45,10 @@ public record Depend(String resource, String on, Variant variant) implements Dep
                         .map(Ordering::id)
                         .filter(id -> !isShared(graph, id))
                         .toList();
-        return CibDocument.changingConstraints(
+        return CibValues.changingConstraints(
                 document,
                 list -> {
-                    Element rest = Edit.without(list, it -> own.contains(it.id()));
+                    Element rest = TreeEdit.without(list, it -> own.contains(it.id()));
                     if (variant == Variant.NONE) return rest;
                     // A plain ordering keeps its id, its actions and its `on-move`.
                     var orderings = new ArrayList<>(list.children());
@@ -56,7 +56,7 @@ public record Depend(String resource, String on, Variant variant) implements Dep
                             it -> !own.contains(it.id()) || !it.attribute("first", "").equals(on));
                     if (orderings.isEmpty()) {
                         String id =
-                                CibDocument.unusedIds(document)
+                                CibValues.unusedIds(document)
                                         .apply("order-%s-%s".formatted(on, resource));
                         orderings.add(
                                 Element.of("rsc_order", "id", id, "first", on, "then", resource));

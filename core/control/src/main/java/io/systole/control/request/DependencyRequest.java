@@ -2,7 +2,7 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.DependencyGraph;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public sealed interface DependencyRequest extends Request permits Depend, Separa
     /// Not in a resource, where it would replace the reason for a pin or a stop.
     @Override
     default Element because(Element document, String reason) {
-        return CibDocument.withOption(document, CibDocument.REASON, reason);
+        return CibValues.withOption(document, CibValues.REASON, reason);
     }
 
     @Override

@@ -2,9 +2,9 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceSettings;
-import io.systole.control.edit.Wish;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
@@ -22,8 +22,8 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
         return wish().in(ResourceSettings.withoutReason(document, resource), resource);
     }
 
-    private Wish wish() {
-        return new Wish(Wish.Kind.PIN, host, until);
+    private PlacementPin wish() {
+        return new PlacementPin(PlacementPin.Kind.PIN, host, until);
     }
 
     @Override
@@ -48,7 +48,7 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
     }
 
     private boolean runs(ClusterView view) {
-        List<String> parts = Names.parts(view.document(), resource);
+        List<String> parts = NameLookup.parts(view.document(), resource);
         return view.snapshot().observe().primitives().stream()
                 .filter(it -> parts.contains(it.id()))
                 .allMatch(it ->

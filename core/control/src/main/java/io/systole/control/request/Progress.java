@@ -2,7 +2,7 @@ package io.systole.control.request;
 
 import io.systole.control.text.HostStateText;
 import io.systole.control.view.ClusterView;
-import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import java.util.Optional;
 
 /// The progress of a request.
@@ -20,7 +20,7 @@ public sealed interface Progress {
 
     /// Present while it is unclear where a part of the resource runs.
     static Optional<Progress> ofDoubt(ClusterView view, String resource) {
-        for (Doubt doubt : view.doubts(resource)) {
+        for (UncertainVm doubt : view.doubts(resource)) {
             if (doubt.endsByItself()) return Optional.of(new UnderWay(doubt.describe()));
             if (view.isSettled(resource)) return Optional.of(new Blocked(doubt.describe()));
         }

@@ -2,7 +2,7 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.Migration;
+import io.systole.control.edit.MigrationRule;
 import io.systole.control.edit.RequestedStops;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.view.ClusterView;
@@ -16,7 +16,7 @@ public record RelocateResource(String resource, NodeName target) implements Reso
     @Override
     public Element in(Element document, Instant now) {
         Element moved =
-                Migration.begin(
+                MigrationRule.begin(
                         ResourceSettings.withoutReason(document, resource), resource, target, now);
         return Restart.begin(moved, resource, now);
     }
@@ -25,7 +25,7 @@ public record RelocateResource(String resource, NodeName target) implements Reso
     public Optional<String> objection(Element document) {
         if (ActiveOnHost.hosts(document, resource).isEmpty())
             return Optional.of(RequestedStops.explain(document, resource));
-        return Migration.isThere(document, resource, target)
+        return MigrationRule.isThere(document, resource, target)
                 ? Optional.of(resource + " is on " + target + " already.")
                 : Optional.empty();
     }
@@ -43,7 +43,7 @@ public record RelocateResource(String resource, NodeName target) implements Reso
     @Override
     public Progress progress(ClusterView view) {
         Element document = view.document();
-        if (Restart.isStopping(document, resource) || Migration.isUnderWay(document, resource))
+        if (Restart.isStopping(document, resource) || MigrationRule.isUnderWay(document, resource))
             return new Progress.UnderWay("");
         return StartResource.running(view, resource);
     }

@@ -2,13 +2,13 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Dependencies;
-import io.systole.control.edit.References;
+import io.systole.control.edit.ReferenceRemover;
 import io.systole.control.edit.ResourceRelease;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import io.systole.model.NameList;
 import io.systole.scheduler.explain.ResourceChange;
@@ -32,7 +32,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
     public Element in(Element document, Instant now) {
         if (objection(document).isPresent()) return document;
         return isStopping
-                ? TargetRole.stopped(References.detached(document, vm), vm)
+                ? TargetRole.stopped(ReferenceRemover.detached(document, vm), vm)
                 : ResourceRelease.begin(document, vm);
     }
 
@@ -40,7 +40,9 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
     public List<String> notes(ChangePlan plan) {
         Element before = plan.before().document();
         Set<String> left =
-                ties(References.removed(before, vm)).map(Element::id).collect(Collectors.toSet());
+                ties(ReferenceRemover.removed(before, vm))
+                        .map(Element::id)
+                        .collect(Collectors.toSet());
         List<String> gone = ties(before).map(Element::id).filter(it -> !left.contains(it)).toList();
         var hosts = ActiveOnHost.hosts(before, vm);
         var notes = new ArrayList<String>();
@@ -48,7 +50,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
                 isStopping || hosts.isEmpty()
                         ? "%s is removed from the cluster.".formatted(vm)
                         : "%s is removed from the cluster, and keeps running on %s."
-                                .formatted(vm, Names.list(hosts)));
+                                .formatted(vm, NameLookup.list(hosts)));
         if (!gone.isEmpty()) notes.add("Removed with it: %s.".formatted(NameList.and(gone)));
         List<String> needs = needs(plan);
         if (!isStopping && !hosts.isEmpty() && !needs.isEmpty())
@@ -66,12 +68,12 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
     }
 
     private static Stream<Element> ties(Element document) {
-        return Stream.of("constraints", "tags").flatMap(it -> CibDocument.entries(document, it));
+        return Stream.of("constraints", "tags").flatMap(it -> CibValues.entries(document, it));
     }
 
     @Override
     public Element because(Element document, String reason) {
-        return CibDocument.withOption(document, CibDocument.REASON, reason);
+        return CibValues.withOption(document, CibValues.REASON, reason);
     }
 
     @Override

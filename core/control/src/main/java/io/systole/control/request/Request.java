@@ -2,20 +2,20 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
-import io.systole.control.edit.Migration;
+import io.systole.control.edit.MigrationRule;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.text.Answers;
 import io.systole.control.text.HostStateText;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.control.text.WhyText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
-import io.systole.control.view.OperatorWords;
+import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
-import io.systole.control.why.Reasons;
+import io.systole.control.why.PlacementExplainer;
 import io.systole.control.workflow.ForcedMigrations;
 import io.systole.control.workflow.LiveReturn;
 import io.systole.control.workflow.MaintenanceRun;
@@ -24,10 +24,10 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Reason;
-import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
-import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ public sealed interface Request
 
     /// Whether the cluster is ready for the change.
     default Progress ready(ClusterView view) {
-        return CibDocument.isAnyHostOnline(view.document())
+        return CibValues.isAnyHostOnline(view.document())
                 ? new Progress.Done("")
                 : Progress.notJoined();
     }
@@ -152,7 +152,7 @@ public sealed interface Request
         public Optional<String> refusal(ChangePlan plan) {
             return isPartly
                     ? Optional.empty()
-                    : DrainOutlook.obstacles(plan, hosts).map(this::withWayOut);
+                    : DrainForecast.obstacles(plan, hosts).map(this::withWayOut);
         }
 
         @Override
@@ -196,7 +196,7 @@ public sealed interface Request
 
         @Override
         public List<String> notes(ChangePlan plan) {
-            return DrainOutlook.quorum(plan, hosts);
+            return DrainForecast.quorum(plan, hosts);
         }
 
         @Override
@@ -232,7 +232,7 @@ public sealed interface Request
 
         @Override
         public Progress progress(ClusterView view) {
-            return DrainOutlook.progress(view, hosts);
+            return DrainForecast.progress(view, hosts);
         }
 
         @Override
@@ -301,7 +301,7 @@ public sealed interface Request
         @Override
         public List<String> notes(ChangePlan plan) {
             var notes = new ArrayList<String>();
-            if (!isAlone) notes.addAll(DrainOutlook.leftElsewhere(plan, hosts));
+            if (!isAlone) notes.addAll(DrainForecast.leftElsewhere(plan, hosts));
             MaintenanceRun.current(plan.before().document())
                     .filter(it ->
                             MaintenanceRun.of(plan.changed()).get(it)
@@ -316,7 +316,7 @@ public sealed interface Request
         public Progress ready(ClusterView view) {
             var missing =
                     hosts.stream()
-                            .filter(host -> !CibDocument.hasJoined(view.document(), host))
+                            .filter(host -> !CibValues.hasJoined(view.document(), host))
                             .toList();
             return missing.isEmpty()
                     ? new Progress.Done("")
@@ -331,7 +331,7 @@ public sealed interface Request
             for (NodeName host : hosts)
                 if (view.isSettled() && view.host(host) instanceof HostState.Refilling(var missing))
                     for (String resource : missing)
-                        for (Doubt doubt : view.doubts(resource))
+                        for (UncertainVm doubt : view.doubts(resource))
                             if (!doubt.endsByItself())
                                 return new Progress.Blocked(
                                         "%s is back in service. %s"
@@ -350,7 +350,7 @@ public sealed interface Request
 
         private static String machines(Element document, NodeName host) {
             var there =
-                    Names.movable(document).stream()
+                    NameLookup.movable(document).stream()
                             .filter(Drain.movableOn(document, host)::contains)
                             .toList();
             return there.isEmpty()
@@ -375,13 +375,13 @@ public sealed interface Request
     record MigrateResource(String resource, NodeName target) implements ResourceRequest {
         @Override
         public Element in(Element document, Instant now) {
-            return Migration.begin(
+            return MigrationRule.begin(
                     ResourceSettings.withoutReason(document, resource), resource, target, now);
         }
 
         @Override
         public Optional<String> objection(Element document) {
-            return Migration.isThere(document, resource, target) && !isLeaving(document)
+            return MigrationRule.isThere(document, resource, target) && !isLeaving(document)
                     ? Optional.of(
                             resource
                                     + (isArriving(document) ? " is migrating to " : " is on ")
@@ -391,7 +391,7 @@ public sealed interface Request
         }
 
         private boolean isArriving(Element document) {
-            List<String> parts = Names.parts(document, resource);
+            List<String> parts = NameLookup.parts(document, resource);
             return OperationHistories.of(document).migrations().stream()
                     .anyMatch(it -> it.isPending() && parts.contains(it.resource()));
         }
@@ -421,8 +421,8 @@ public sealed interface Request
 
         /// Until a migration has been cleaned up, the resource counts as active on its source, too.
         private boolean isLeaving(Element document) {
-            return Migration.isThere(document, resource, target)
-                    && Migration.target(document, resource)
+            return MigrationRule.isThere(document, resource, target)
+                    && MigrationRule.target(document, resource)
                             .filter(it -> !it.equals(target))
                             .isPresent();
         }
@@ -445,7 +445,7 @@ public sealed interface Request
         @Override
         public Optional<String> refusal(ChangePlan plan) {
             if (!defects(plan).isEmpty()) return Optional.of(ChangePlan.refusal(defects(plan)));
-            List<String> parts = Names.parts(plan.before().document(), resource);
+            List<String> parts = NameLookup.parts(plan.before().document(), resource);
             var impact = plan.impact();
             for (Outage outage : impact.outages())
                 if (parts.contains(outage.resource())) return Optional.of(notLive(plan, outage));
@@ -457,9 +457,10 @@ public sealed interface Request
                 return ChangePlan.whyNotStaying(
                         plan.before().with(plan.changed()).afterTransition(), resource, target);
             // A pin keeps the request from being made.
-            if (!Migration.isUnderWay(plan.changed(), resource))
+            if (!MigrationRule.isUnderWay(plan.changed(), resource))
                 return Optional.of(
-                        WhyText.render(Reasons.whyNot(plan.before(), resource, target)).strip());
+                        WhyText.render(PlacementExplainer.whyNot(plan.before(), resource, target))
+                                .strip());
             // The causes are those with the request in place; the remedies start from the cluster
             // as it is.
             var fix = Advisor.of(plan.before().schedule()).fixFor(resource, target);
@@ -467,9 +468,9 @@ public sealed interface Request
                     plan.schedule()
                             .explanation()
                             .whyNot(parts.getFirst(), target)
-                            .map(it -> new Advised<>(it, fix));
+                            .map(it -> new AdvisedAnswer<>(it, fix));
             return Optional.of(
-                    WhyText.render(Answers.whyNot(whyNot, OperatorWords.of(plan.before())))
+                    WhyText.render(Answers.whyNot(whyNot, OperatorReasonText.of(plan.before())))
                             .strip());
         }
 
@@ -477,11 +478,11 @@ public sealed interface Request
         public Progress progress(ClusterView view) {
             Optional<Progress> inDoubt = Progress.ofDoubt(view, resource);
             if (inDoubt.isPresent()) return inDoubt.get();
-            if (Migration.isUnderWay(view.document(), resource)
+            if (MigrationRule.isUnderWay(view.document(), resource)
                     || !view.isSettled(resource)
                     || view.parts(resource).stream().anyMatch(it -> it.migration().isInDoubt()))
                 return new Progress.UnderWay("");
-            if (Migration.isThere(view.document(), resource, target))
+            if (MigrationRule.isThere(view.document(), resource, target))
                 return new Progress.Done("%s runs on %s.".formatted(resource, target));
             var failures =
                     view.parts(resource).stream()

@@ -1,6 +1,6 @@
 package io.systole.control.request;
 
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.Restart;
 import io.systole.model.InstanceName;
@@ -21,7 +21,7 @@ public final class RequestedStop {
 
     private RequestedStop(Snapshot changed, String resource) {
         this.resource = resource;
-        this.parts = Names.parts(changed.document(), resource);
+        this.parts = NameLookup.parts(changed.document(), resource);
         this.next =
                 Restart.isStopping(changed.document(), resource)
                         ? Optional.of(down(changed, resource).schedule())

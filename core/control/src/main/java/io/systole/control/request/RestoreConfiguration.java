@@ -1,7 +1,7 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.view.ClusterView;
 import io.systole.control.workflow.EarlierConfiguration;
 import java.time.Instant;
@@ -20,19 +20,19 @@ public record RestoreConfiguration(String number, Element earlier, Element seen)
 
     @Override
     public Element because(Element document, String reason) {
-        return CibDocument.withOption(document, CibDocument.REASON, reason);
+        return CibValues.withOption(document, CibValues.REASON, reason);
     }
 
     @Override
     public Optional<String> objection(Element document) {
-        return CibDocument.isSame(document, EarlierConfiguration.restored(document, earlier))
+        return CibValues.isSame(document, EarlierConfiguration.restored(document, earlier))
                 ? Optional.of("The configuration is that of %s already.".formatted(number))
                 : Optional.empty();
     }
 
     @Override
     public Optional<String> refusal(ChangePlan plan) {
-        return CibDocument.isSame(plan.before().document(), seen)
+        return CibValues.isSame(plan.before().document(), seen)
                 ? Optional.empty()
                 : Optional.of("The configuration has changed since this was shown.");
     }

@@ -1,9 +1,9 @@
 package io.systole.control.request;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Dependencies.Colocation;
 import io.systole.control.edit.DependencyGraph;
 import io.systole.control.edit.DependencyGraph.Effect;
@@ -80,10 +80,10 @@ public record Separate(List<String> resources, Variant variant) implements Depen
         var kept = present(graph).stream().filter(it -> !replaced.contains(it.id())).toList();
         String score = (variant == Variant.ALWAYS ? Score.MINUS_INFINITY : PREFERENCE).toString();
         Element without =
-                CibDocument.changingConstraints(
-                        document, list -> Edit.without(list, it -> replaced.contains(it.id())));
-        UnaryOperator<String> ids = CibDocument.unusedIds(without);
-        return CibDocument.changingConstraints(
+                CibValues.changingConstraints(
+                        document, list -> TreeEdit.without(list, it -> replaced.contains(it.id())));
+        UnaryOperator<String> ids = CibValues.unusedIds(without);
+        return CibValues.changingConstraints(
                 without,
                 list -> {
                     for (Pair pair : pairs())

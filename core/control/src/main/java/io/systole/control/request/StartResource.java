@@ -5,7 +5,7 @@ import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.RequestedStops;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import java.time.Instant;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public record StartResource(String resource) implements ResourceRequest {
         if (!view.isSettled(resource)) return new Progress.UnderWay("");
         var hosts = ActiveOnHost.hosts(view.document(), resource);
         if (!hosts.isEmpty())
-            return new Progress.Done("%s runs on %s.".formatted(resource, Names.list(hosts)));
+            return new Progress.Done("%s runs on %s.".formatted(resource, NameLookup.list(hosts)));
         String trouble =
                 "%s does not start. `systole why %s` explains why.".formatted(resource, resource);
         return view.awaitsRetry()

@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import java.time.Instant;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public record StopResource(String resource) implements ResourceRequest {
         return view.isSettled(resource) && !view.awaitsRetry()
                 ? new Progress.Blocked(
                         "%s still runs on %s. `systole why %s` explains why."
-                                .formatted(resource, Names.list(hosts), resource))
+                                .formatted(resource, NameLookup.list(hosts), resource))
                 : new Progress.UnderWay("");
     }
 

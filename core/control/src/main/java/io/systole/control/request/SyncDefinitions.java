@@ -1,7 +1,7 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.vm.VmResources;
@@ -22,7 +22,7 @@ public record SyncDefinitions(
     public Element in(Element document, Instant now) {
         return resources.isEmpty()
                 ? document
-                : CibDocument.withOption(
+                : CibValues.withOption(
                         document, "systole-synced", Long.toString(now.getEpochSecond()));
     }
 
@@ -44,7 +44,7 @@ public record SyncDefinitions(
     public Element because(Element document, String reason) {
         return resources.isEmpty()
                 ? document
-                : CibDocument.withOption(document, CibDocument.REASON, reason);
+                : CibValues.withOption(document, CibValues.REASON, reason);
     }
 
     @Override

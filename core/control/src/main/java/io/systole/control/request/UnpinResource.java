@@ -1,8 +1,8 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
+import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceSettings;
-import io.systole.control.edit.Wish;
 import io.systole.control.view.ClusterView;
 import java.time.Instant;
 import java.util.Optional;
@@ -11,12 +11,12 @@ import java.util.Optional;
 public record UnpinResource(String resource) implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {
-        return Wish.removed(ResourceSettings.withoutReason(document, resource), resource);
+        return PlacementPin.removed(ResourceSettings.withoutReason(document, resource), resource);
     }
 
     @Override
     public Optional<String> objection(Element document) {
-        return Wish.of(document, resource, Instant.MIN).isEmpty()
+        return PlacementPin.of(document, resource, Instant.MIN).isEmpty()
                 ? Optional.of("%s is not pinned, and avoids no host.".formatted(resource))
                 : Optional.empty();
     }

@@ -2,7 +2,7 @@ package io.systole.control.review;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.history.PastOperation;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -39,7 +39,7 @@ final class Histories {
             boolean isUnrecorded =
                     state.attribute("remote_node").isPresent()
                             && state.attribute("in_ccm").isEmpty();
-            if (isUnrecorded || CibDocument.isMember(document, host)) members.add(host);
+            if (isUnrecorded || CibValues.isMember(document, host)) members.add(host);
         }
     }
 

@@ -25,13 +25,13 @@ record OriginSearch(
         Explanation explanation,
         ImpactReport impact,
         Histories histories,
-        Map<String, Diagnosis> down) {
-    Origin of(Outage outage) {
+        Map<String, InterruptionAssessment> down) {
+    InterruptionOrigin of(Outage outage) {
         String root = outage.root().resource();
         List<String> rules = root.equals(outage.resource()) ? List.of() : outage.rules();
-        Diagnosis earlier = down.get(root);
+        InterruptionAssessment earlier = down.get(root);
         if (earlier != null)
-            return new Origin(
+            return new InterruptionOrigin(
                     earlier.origin().trigger(),
                     earlier.origin().resource(),
                     earlier.origin().host(),
@@ -47,14 +47,14 @@ record OriginSearch(
                         .orElse(outage.from());
         String name = InstanceName.base(root);
         if (reasons.contains(new Reason.Disabled(name, true)))
-            return new Origin(Trigger.STOP_REQUESTED, name, host, rules);
+            return new InterruptionOrigin(InterruptionTrigger.STOP_REQUESTED, name, host, rules);
 
         InterruptionCause cause = ofRoot.map(Outage::kind).orElse(InterruptionCause.REARRANGED);
         var failure = failure(reasons, name, cause);
         if (failure.isPresent())
-            return new Origin(
+            return new InterruptionOrigin(
                     trigger(failure.get()), failure.get().resource(), failure.get().node(), rules);
-        return new Origin(trigger(cause, reasons, name, host), name, host, rules);
+        return new InterruptionOrigin(trigger(cause, reasons, name, host), name, host, rules);
     }
 
     /// Its own latest failure; if it has no cause in itself, that of a resource with which it has to run.
@@ -76,31 +76,34 @@ record OriginSearch(
         };
     }
 
-    private static Trigger trigger(Reason.Failure failure) {
-        if (failure.operation().isMigration()) return Trigger.MIGRATION_FAILED;
-        if (!failure.operation().equals(Task.MONITOR)) return Trigger.OPERATION_FAILED;
+    private static InterruptionTrigger trigger(Reason.Failure failure) {
+        if (failure.operation().isMigration()) return InterruptionTrigger.MIGRATION_FAILED;
+        if (!failure.operation().equals(Task.MONITOR)) return InterruptionTrigger.OPERATION_FAILED;
         return failure.value().equalsIgnoreCase(ExitCode.text(ExitCode.NOT_RUNNING))
-                ? Trigger.FOUND_STOPPED
-                : Trigger.MONITOR_FAILED;
+                ? InterruptionTrigger.FOUND_STOPPED
+                : InterruptionTrigger.MONITOR_FAILED;
     }
 
-    private Trigger trigger(
+    private InterruptionTrigger trigger(
             InterruptionCause cause, List<Reason> reasons, String resource, NodeName host) {
         if (cause == InterruptionCause.HOST_LOST)
-            return histories.isMember(host) ? Trigger.HOST_FENCED : Trigger.HOST_LOST;
-        if (cause == InterruptionCause.NO_QUORUM) return Trigger.NO_QUORUM;
+            return histories.isMember(host)
+                    ? InterruptionTrigger.HOST_FENCED
+                    : InterruptionTrigger.HOST_LOST;
+        if (cause == InterruptionCause.NO_QUORUM) return InterruptionTrigger.NO_QUORUM;
         if (!cause.isAskedFor() && hasUnfinishedMigration(resource))
-            return Trigger.MIGRATION_CUT_SHORT;
+            return InterruptionTrigger.MIGRATION_CUT_SHORT;
         return switch (cause) {
-            case FAILED -> Trigger.OPERATION_FAILED;
-            case ACTIVE_TWICE -> Trigger.ACTIVE_TWICE;
-            case DISABLED, STOP_ALL -> Trigger.STOP_REQUESTED;
-            case REMOVED -> Trigger.REMOVED;
-            case TICKET_LOST -> Trigger.TICKET_LOST;
-            case DEFINITION_CHANGED -> Trigger.DEFINITION_CHANGED;
-            case NO_PLACE -> departure(reasons, resource, host).orElse(Trigger.NO_PLACE);
-            case RELOCATED -> departure(reasons, resource, host).orElse(Trigger.MOVED);
-            default -> departure(reasons, resource, host).orElse(Trigger.REARRANGED);
+            case FAILED -> InterruptionTrigger.OPERATION_FAILED;
+            case ACTIVE_TWICE -> InterruptionTrigger.ACTIVE_TWICE;
+            case DISABLED, STOP_ALL -> InterruptionTrigger.STOP_REQUESTED;
+            case REMOVED -> InterruptionTrigger.REMOVED;
+            case TICKET_LOST -> InterruptionTrigger.TICKET_LOST;
+            case DEFINITION_CHANGED -> InterruptionTrigger.DEFINITION_CHANGED;
+            case NO_PLACE ->
+                    departure(reasons, resource, host).orElse(InterruptionTrigger.NO_PLACE);
+            case RELOCATED -> departure(reasons, resource, host).orElse(InterruptionTrigger.MOVED);
+            default -> departure(reasons, resource, host).orElse(InterruptionTrigger.REARRANGED);
         };
     }
 
@@ -120,16 +123,17 @@ record OriginSearch(
                         });
     }
 
-    private static Optional<Trigger> departure(
+    private static Optional<InterruptionTrigger> departure(
             List<Reason> reasons, String resource, NodeName host) {
         if (reasons.contains(new Reason.DefinitionChanged(resource)))
-            return Optional.of(Trigger.DEFINITION_CHANGED);
+            return Optional.of(InterruptionTrigger.DEFINITION_CHANGED);
         for (Reason reason : reasons) {
-            if (reason instanceof Reason.Requested) return Optional.of(Trigger.MOVE_REQUESTED);
+            if (reason instanceof Reason.Requested)
+                return Optional.of(InterruptionTrigger.MOVE_REQUESTED);
             if (reason instanceof Reason.NodeUnfit unfit && unfit.node().equals(host))
                 return switch (unfit.state()) {
-                    case STANDBY, STANDBY_AFTER_FAILURE -> Optional.of(Trigger.STANDBY);
-                    case SHUTTING_DOWN -> Optional.of(Trigger.SHUTDOWN);
+                    case STANDBY, STANDBY_AFTER_FAILURE -> Optional.of(InterruptionTrigger.STANDBY);
+                    case SHUTTING_DOWN -> Optional.of(InterruptionTrigger.SHUTDOWN);
                     case UNCLEAN, OFFLINE, JOINING, MAINTENANCE -> Optional.empty();
                 };
         }

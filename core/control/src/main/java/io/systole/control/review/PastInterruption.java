@@ -17,7 +17,7 @@ public record PastInterruption(
         boolean onlyPlanned,
         Optional<End> end,
         Accuracy accuracy,
-        Diagnosis diagnosis) {
+        InterruptionAssessment diagnosis) {
 
     public record End(Instant at, NodeName host) {}
 

@@ -3,7 +3,7 @@ package io.systole.control.review;
 import io.systole.cib.document.Element;
 import io.systole.cib.secret.Secrets;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.view.OperatorWords;
+import io.systole.control.view.OperatorReasonText;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -29,12 +29,12 @@ final class PastPlan {
     /// What `crm_report` writes in place of a secret.
     private static final String MASK = "****";
 
-    private record Made(Schedule schedule, ImpactReport impact, ContinuityTrial trial) {}
+    private record Made(Schedule schedule, ImpactReport impact, ContinuitySimulation trial) {}
 
     private final SavedInput input;
     private final Histories histories;
-    private final Map<String, Diagnosis> down;
-    private final Map<String, Diagnosis> unfinished;
+    private final Map<String, InterruptionAssessment> down;
+    private final Map<String, InterruptionAssessment> unfinished;
     private @Nullable Made made;
     private @Nullable Made underContinuity;
 
@@ -47,8 +47,8 @@ final class PastPlan {
     private PastPlan(
             SavedInput input,
             Histories histories,
-            Map<String, Diagnosis> down,
-            Map<String, Diagnosis> unfinished) {
+            Map<String, InterruptionAssessment> down,
+            Map<String, InterruptionAssessment> unfinished) {
         this.unfinished = unfinished;
         this.input = input;
         this.histories = histories;
@@ -57,8 +57,9 @@ final class PastPlan {
 
     /// A plan may be aborted after its first stops, and a later one does the rest. `continuity` would never have come to that later
     /// input, so the first one counts.
-    PastPlan followedBy(SavedInput next, Histories itsHistories, Map<String, Diagnosis> downThen) {
-        var begun = downThen.values().stream().map(Diagnosis::input).toList();
+    PastPlan followedBy(
+            SavedInput next, Histories itsHistories, Map<String, InterruptionAssessment> downThen) {
+        var begun = downThen.values().stream().map(InterruptionAssessment::input).toList();
         var rest = new HashMap<>(unfinished);
         if (made != null && begun.contains(input.name()))
             for (Outage outage : made.impact().outages())
@@ -76,13 +77,13 @@ final class PastPlan {
     }
 
     /// Empty unless the plan interrupts the resource.
-    Optional<Diagnosis> diagnosis(String resource) {
+    Optional<InterruptionAssessment> diagnosis(String resource) {
         return underOwnPolicy()
                 .flatMap(it -> diagnosis(it, resource))
                 .or(() -> diagnosis(made(), resource));
     }
 
-    private Optional<Diagnosis> diagnosis(Made plan, String resource) {
+    private Optional<InterruptionAssessment> diagnosis(Made plan, String resource) {
         return plan.impact().outages().stream()
                 .filter(it -> it.resource().equals(resource))
                 .findFirst()
@@ -159,11 +160,11 @@ final class PastPlan {
         return underOwnPolicy().filter(it -> !it.schedule().graph().hasWork()).isPresent();
     }
 
-    private Diagnosis diagnosis(Made plan, Outage outage) {
+    private InterruptionAssessment diagnosis(Made plan, Outage outage) {
         Explanation explanation = plan.schedule().explanation();
-        Origin origin =
+        InterruptionOrigin origin =
                 new OriginSearch(input, explanation, plan.impact(), histories, down).of(outage);
-        Diagnosis earlier = unfinished.get(outage.resource());
+        InterruptionAssessment earlier = unfinished.get(outage.resource());
         if (earlier != null && earlier.origin().equals(origin)) return earlier;
         var causes =
                 explanation.why(outage.resource()).stream()
@@ -171,14 +172,14 @@ final class PastPlan {
                         .toList();
         var secrets = Secrets.of(input.document());
         var because =
-                OperatorWords.of(input.document()).lines(causes).stream()
+                OperatorReasonText.of(input.document()).lines(causes).stream()
                         .map(line ->
                                 new Cause.Line(
                                         line.depth(),
                                         secrets.maskedIn(line.sentence()),
                                         line.isLink()))
                         .toList();
-        return new Diagnosis(
+        return new InterruptionAssessment(
                 kind(outage, origin),
                 origin,
                 made().trial().of(outage.resource(), origin),
@@ -186,17 +187,22 @@ final class PastPlan {
                 because);
     }
 
-    private static Diagnosis.Kind kind(Outage outage, Origin origin) {
+    private static InterruptionAssessment.Kind kind(Outage outage, InterruptionOrigin origin) {
         boolean isOwn = origin.resource().equals(outage.resource());
         return switch (origin.trigger()) {
             case STOP_REQUESTED, REMOVED, TICKET_LOST, DEFINITION_CHANGED ->
-                    Diagnosis.Kind.REQUESTED;
+                    InterruptionAssessment.Kind.REQUESTED;
             // Who moves what can migrate has not asked for a stop.
             case MOVE_REQUESTED ->
-                    outage.canMigrate() ? Diagnosis.Kind.HEALTHY : Diagnosis.Kind.REQUESTED;
+                    outage.canMigrate()
+                            ? InterruptionAssessment.Kind.HEALTHY
+                            : InterruptionAssessment.Kind.REQUESTED;
             case MONITOR_FAILED, FOUND_STOPPED, OPERATION_FAILED, ACTIVE_TWICE ->
-                    isOwn ? Diagnosis.Kind.FAILED : Diagnosis.Kind.HEALTHY;
-            case HOST_LOST -> isOwn ? Diagnosis.Kind.LOST : Diagnosis.Kind.HEALTHY;
+                    isOwn
+                            ? InterruptionAssessment.Kind.FAILED
+                            : InterruptionAssessment.Kind.HEALTHY;
+            case HOST_LOST ->
+                    isOwn ? InterruptionAssessment.Kind.LOST : InterruptionAssessment.Kind.HEALTHY;
             case MIGRATION_FAILED,
                     MIGRATION_CUT_SHORT,
                     HOST_FENCED,
@@ -206,8 +212,8 @@ final class PastPlan {
                     MOVED,
                     NO_PLACE,
                     REARRANGED ->
-                    Diagnosis.Kind.HEALTHY;
-            case UNKNOWN -> Diagnosis.Kind.UNKNOWN;
+                    InterruptionAssessment.Kind.HEALTHY;
+            case UNKNOWN -> InterruptionAssessment.Kind.UNKNOWN;
         };
     }
 
@@ -229,7 +235,11 @@ final class PastPlan {
                                     Policy.PACEMAKER,
                                     !isMasked)
                             .schedule();
-            made = new Made(schedule, schedule.impact(), new ContinuityTrial(schedule.input()));
+            made =
+                    new Made(
+                            schedule,
+                            schedule.impact(),
+                            new ContinuitySimulation(schedule.input()));
         }
         return made;
     }

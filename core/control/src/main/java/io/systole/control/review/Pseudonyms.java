@@ -30,11 +30,11 @@ final class Pseudonyms {
                 in(it.diagnosis()));
     }
 
-    private Diagnosis in(Diagnosis it) {
-        Origin origin = it.origin();
-        return new Diagnosis(
+    private InterruptionAssessment in(InterruptionAssessment it) {
+        InterruptionOrigin origin = it.origin();
+        return new InterruptionAssessment(
                 it.kind(),
-                new Origin(
+                new InterruptionOrigin(
                         origin.trigger(),
                         resource(origin.resource()),
                         host(origin.host()),

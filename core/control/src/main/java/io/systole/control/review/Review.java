@@ -19,7 +19,7 @@ public record Review(
     }
 
     /// Those of a kind that are known to have happened.
-    public List<PastInterruption> happened(Diagnosis.Kind kind) {
+    public List<PastInterruption> happened(InterruptionAssessment.Kind kind) {
         return interruptions.stream()
                 .filter(it -> !it.onlyPlanned() && it.diagnosis().kind() == kind)
                 .toList();

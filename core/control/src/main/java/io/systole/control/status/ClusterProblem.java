@@ -5,7 +5,7 @@ import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.PrimitiveState;
-import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedAnswer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
@@ -119,7 +119,7 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
                                                                 HostStateText.because(it)))
                                         : Stream.empty()),
                 view.stays().stream()
-                        .map(Advised::answer)
+                        .map(AdvisedAnswer::answer)
                         .map(it -> held(it.resource(), it.node(), it.because())));
     }
 

@@ -3,11 +3,11 @@ package io.systole.control.status;
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
+import io.systole.control.load.ClusterLoad;
 import io.systole.control.load.HostLoad;
-import io.systole.control.load.Loads;
 import io.systole.control.migration.VmFindings;
-import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.report.VmFinding;
@@ -48,7 +48,7 @@ public record ClusterStatus(
         Protection protection,
         List<HostStatus> hosts,
         List<PlacedResource> resources,
-        List<DomainTrouble> troubles,
+        List<LeftoverDomain> troubles,
         List<StrayGuest> strays,
         List<FailedCheck> unhealthy,
         List<HostLoad> loads,
@@ -85,13 +85,13 @@ public record ClusterStatus(
                                         && it.findings.equals(findings))
                         .map(ClusterStatus::protection)
                         .orElseGet(() ->
-                                new ProtectionCheck(view, observed, hosts, resources)
+                                new ProtectionAssessor(view, observed, hosts, resources)
                                         .verdict(findings));
         return new ClusterStatus(
                 CibVersion.of(document).toString(),
                 snapshot.now(),
-                CibDocument.option(document, "cluster-name").orElse(""),
-                CibDocument.coordinator(document),
+                CibValues.option(document, "cluster-name").orElse(""),
+                CibValues.coordinator(document),
                 snapshot.cib().hasQuorum(),
                 view.isSettled(),
                 snapshot.policy(),
@@ -101,7 +101,7 @@ public record ClusterStatus(
                 List.of(),
                 observed.strays(),
                 observed.failedChecks(),
-                Loads.of(snapshot).loads(),
+                ClusterLoad.of(snapshot).loads(),
                 SilentDaemons.withReportedFailures(snapshot),
                 findings);
     }
@@ -112,7 +112,7 @@ public record ClusterStatus(
     }
 
     /// The same with what the hosts report of their hypervisors.
-    public ClusterStatus with(List<DomainTrouble> reported) {
+    public ClusterStatus with(List<LeftoverDomain> reported) {
         boolean runsTwice = strays.stream().anyMatch(StrayGuest::runsTwice);
         return with(
                 cluster,
@@ -133,7 +133,7 @@ public record ClusterStatus(
     private ClusterStatus with(
             String cluster,
             Protection protection,
-            List<DomainTrouble> troubles,
+            List<LeftoverDomain> troubles,
             List<TaskFailure> failures) {
         return new ClusterStatus(
                 index,

@@ -1,7 +1,7 @@
 package io.systole.control.status;
 
-import io.systole.control.edit.CibDocument;
-import io.systole.control.migration.Abort;
+import io.systole.control.edit.CibValues;
+import io.systole.control.migration.AbortPolicy;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
@@ -18,8 +18,8 @@ final class DelayedRecovery {
 
     static Optional<Protection> of(Snapshot cluster) {
         List<RunningMigration> running =
-                Abort.candidates(cluster).stream()
-                        .filter(it -> CibDocument.isOnline(cluster.document(), it.source()))
+                AbortPolicy.candidates(cluster).stream()
+                        .filter(it -> CibValues.isOnline(cluster.document(), it.source()))
                         .toList();
         if (running.isEmpty()) return Optional.empty();
         return cluster.schedule().urgentWork().stream()
@@ -55,7 +55,7 @@ final class DelayedRecovery {
     }
 
     private static String remedy(RunningMigration migration, Snapshot cluster) {
-        return Abort.obstacle(migration, cluster)
+        return AbortPolicy.obstacle(migration, cluster)
                 .map(obstacle ->
                         "It is not aborted: %s. It ends at %s at the latest."
                                 .formatted(

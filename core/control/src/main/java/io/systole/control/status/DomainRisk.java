@@ -1,9 +1,9 @@
 package io.systole.control.status;
 
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.migration.Preflight;
-import io.systole.control.report.DomainTrouble;
-import io.systole.control.report.MissedCheck;
+import io.systole.control.migration.PrecheckPolicy;
+import io.systole.control.report.LeftoverDomain;
+import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.report.VmFinding;
 import io.systole.control.status.Protection.Level;
@@ -19,9 +19,9 @@ public final class DomainRisk {
     private DomainRisk() {}
 
     /// @param troubles the worst first
-    static Protection of(Protection byDocument, List<DomainTrouble> troubles) {
+    static Protection of(Protection byDocument, List<LeftoverDomain> troubles) {
         if (troubles.isEmpty()) return byDocument;
-        DomainTrouble worst = troubles.getFirst();
+        LeftoverDomain worst = troubles.getFirst();
         if (byDocument.level().compareTo(Level.AT_RISK) >= 0)
             return new Protection(
                     byDocument.level(),
@@ -56,15 +56,19 @@ public final class DomainRisk {
                 Stream.concat(
                                 reports.checks().missed().stream()
                                         .filter(it ->
-                                                it.reason() == MissedCheck.Reason.NO_REPORT
-                                                        || it.reason() == MissedCheck.Reason.ENDED)
+                                                it.reason() == MissedPrecheck.Reason.NO_REPORT
+                                                        || it.reason()
+                                                                == MissedPrecheck.Reason.ENDED)
                                         .flatMap(it -> it.host().stream()),
                                 reports.failures().stream()
                                         .filter(it -> it.task().equals(TaskFailure.GUESTS))
                                         .flatMap(it -> it.host().stream()))
                         .distinct()
                         .filter(host ->
-                                Preflight.local(Preflight.defined(cluster, host), cluster, host)
+                                PrecheckPolicy.local(
+                                                PrecheckPolicy.defined(cluster, host),
+                                                cluster,
+                                                host)
                                         .stream()
                                         .anyMatch(it -> !it.isXen()))
                         .toList();
@@ -86,7 +90,7 @@ public final class DomainRisk {
                 .anyMatch(status.protection().reason()::equals);
     }
 
-    private static String reason(DomainTrouble trouble) {
+    private static String reason(LeftoverDomain trouble) {
         return switch (trouble.kind()) {
             case SUSPENDED -> trouble.resource() + " is suspended on " + trouble.host();
             case LEFTOVER -> trouble.resource() + " has a second domain on " + trouble.host();

@@ -2,7 +2,7 @@ package io.systole.control.status;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.TargetRole;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
@@ -203,7 +203,7 @@ public record HostFencing(
                 snapshot.clusterNodes().stream()
                         .filter(other ->
                                 !other.equals(host)
-                                        && CibDocument.isOnline(snapshot.document(), other))
+                                        && CibValues.isOnline(snapshot.document(), other))
                         .toList();
         return others.isEmpty() || !others.stream().allMatch(other -> bans.test(device, other))
                 ? Optional.empty()

@@ -1,22 +1,22 @@
 package io.systole.control.status;
 
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.FenceDevices;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
-import io.systole.simulator.audit.LossTrial;
-import io.systole.simulator.audit.LossTrial.Reach;
-import io.systole.simulator.audit.Trial.Unpromoted;
+import io.systole.simulator.audit.EventImpact.Unpromoted;
+import io.systole.simulator.audit.LossSimulation;
+import io.systole.simulator.audit.LossSimulation.Reach;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Judges the loss of each host that is online: first by quorum, fencing and memory, then by a [LossTrial].
+/// Judges the loss of each host that is online: first by quorum, fencing and memory, then by a [LossSimulation].
 final class HostLosses {
     /// Hosts times resources up to which the scheduler is asked about each host. Beyond, it is asked about the fullest ones.
     private static final int MOST_TRIED = 2000;
@@ -46,7 +46,7 @@ final class HostLosses {
         this.fencing = fencing;
         online =
                 snapshot.hosts().stream()
-                        .filter(host -> CibDocument.isOnline(snapshot.document(), host))
+                        .filter(host -> CibValues.isOnline(snapshot.document(), host))
                         .toList();
         boolean isPromotable = !snapshot.observe().configured().promotable().isEmpty();
         running = resources.stream().filter(it -> !it.hosts().isEmpty()).toList();
@@ -138,7 +138,7 @@ final class HostLosses {
                         ? Reach.UNTIL_AT_REST
                         : Reach.FIRST_TRANSITION;
         var trial =
-                LossTrial.of(
+                LossSimulation.of(
                         host, snapshot.scheduleWithout(host), snapshot.observe(), promoted, reach);
         var lost = new HashSet<>(trial.down());
         // A start is tried on a host that lacks a disk or a bridge if there is no other, and fails.

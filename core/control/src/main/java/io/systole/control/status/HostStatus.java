@@ -2,7 +2,7 @@ package io.systole.control.status;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.Drain;
-import io.systole.control.quorum.Shutdown;
+import io.systole.control.quorum.ShutdownSafety;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.ShutdownText;
 import io.systole.control.view.ClusterView;
@@ -77,11 +77,11 @@ public record HostStatus(
         Element document = view.document();
         HostState state = view.host(host);
         boolean isDrained = Drain.isOn(document, host) || state instanceof HostState.Refilling;
-        Optional<Shutdown> shutdown =
+        Optional<ShutdownSafety> shutdown =
                 state instanceof HostState.Empty || state instanceof HostState.Off
                         ? Optional.of(view.shutdown(host))
                         : Optional.empty();
-        boolean mayShutDown = shutdown.filter(Shutdown::isHarmless).isPresent();
+        boolean mayShutDown = shutdown.filter(ShutdownSafety::isHarmless).isPresent();
         return new HostStatus(
                 host,
                 word(state),

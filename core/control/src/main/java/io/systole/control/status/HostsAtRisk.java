@@ -15,7 +15,7 @@ public final class HostsAtRisk {
     public static List<NodeName> of(ClusterView view) {
         Observation observed = view.snapshot().observe();
         var resources = new PlacedResources(view, observed, Set.of(), Map.of()).all();
-        return new ProtectionCheck(view, observed, HostStatus.of(view), resources)
+        return new ProtectionAssessor(view, observed, HostStatus.of(view), resources)
                 .losses().stream()
                         .filter(it ->
                                 !(it instanceof HostLoss.Survived

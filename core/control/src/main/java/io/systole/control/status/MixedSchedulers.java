@@ -1,6 +1,6 @@
 package io.systole.control.status;
 
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
@@ -16,7 +16,7 @@ public final class MixedSchedulers {
         if (cluster.policy() != Policy.CONTINUITY) return Optional.empty();
         List<NodeName> joined =
                 cluster.clusterNodes().stream()
-                        .filter(it -> CibDocument.hasJoined(cluster.document(), it))
+                        .filter(it -> CibValues.hasJoined(cluster.document(), it))
                         .toList();
         List<NodeName> stock =
                 joined.stream()

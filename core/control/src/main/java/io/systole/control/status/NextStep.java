@@ -3,7 +3,7 @@ package io.systole.control.status;
 import static java.util.stream.Collectors.joining;
 
 import io.systole.control.report.Autostart;
-import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.view.Snapshot;
 import io.systole.model.Commands;
 import io.systole.model.NodeName;
@@ -92,7 +92,7 @@ public final class NextStep {
         return line(autostart.command());
     }
 
-    public static NextStep of(DomainTrouble trouble) {
+    public static NextStep of(LeftoverDomain trouble) {
         return line(trouble.command());
     }
 

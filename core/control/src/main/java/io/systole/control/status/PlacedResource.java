@@ -1,7 +1,7 @@
 package io.systole.control.status;
 
 import io.systole.cib.status.MigrationRoute;
-import io.systole.control.edit.Wish;
+import io.systole.control.edit.PlacementPin;
 import io.systole.control.report.MigrationProgress;
 import io.systole.model.NodeName;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public record PlacedResource(
         Optional<Instant> since,
         Optional<String> group,
         Optional<Migration> migration,
-        List<Wish> wishes,
+        List<PlacementPin> wishes,
         Optional<String> note,
         boolean changedSinceStart,
         List<NodeName> twiceOn,

@@ -10,8 +10,8 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.edit.Drain;
+import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.RequestedStops;
-import io.systole.control.edit.Wish;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.status.PlacedResource.Kind;
 import io.systole.control.status.PlacedResource.Migration;
@@ -24,13 +24,13 @@ import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.migrationhistory.BlockedMigration;
-import io.systole.scheduler.migrationhistory.Health;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.ServiceHealth;
 import io.systole.scheduler.migrationhistory.ServiceWait;
 import io.systole.scheduler.migrationhistory.StrayGuest;
-import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.observe.UnconfirmedFailureState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,14 +45,14 @@ import java.util.stream.Stream;
 /// Finds the state of all primitives.
 final class PlacedResources {
     private final Element document;
-    private final Map<String, List<Wish>> wishes;
+    private final Map<String, List<PlacementPin>> wishes;
     private final Instant now;
     private final Set<NodeName> lost;
     private final Map<String, MigrationProgress> progress;
     private final Set<String> machines;
     private final Configuration configuration;
     private final Map<String, List<PrimitiveState>> observed = new HashMap<>();
-    private final Map<String, AlarmState.Open> alarms = new HashMap<>();
+    private final Map<String, UnconfirmedFailureState.Open> alarms = new HashMap<>();
     private final Map<String, FailedCheck> failedChecks = new HashMap<>();
     private final Map<String, ServiceWait> serviceWaits;
     private final ClusterView view;
@@ -72,7 +72,7 @@ final class PlacedResources {
         this.view = view;
         this.document = snapshot.document();
         this.now = snapshot.now();
-        this.wishes = Wish.all(document, now);
+        this.wishes = PlacementPin.all(document, now);
         var cib = snapshot.cib();
         this.progress = progress;
         this.lost = lost;
@@ -85,8 +85,9 @@ final class PlacedResources {
         this.stops = new RequestedStops(cib);
         this.strays = observation.strays();
         this.past = new PastOperations(new OperationHistories(cib.status()));
-        for (AlarmState alarm : observation.alarms())
-            if (alarm instanceof AlarmState.Open open) alarms.put(open.resource(), open);
+        for (UnconfirmedFailureState alarm : observation.alarms())
+            if (alarm instanceof UnconfirmedFailureState.Open open)
+                alarms.put(open.resource(), open);
         observation.failedChecks().forEach(it -> failedChecks.put(it.resource(), it));
         for (PrimitiveState state : observation.primitives())
             observed.computeIfAbsent(state.id(), _ -> new ArrayList<>()).add(state);
@@ -171,7 +172,7 @@ final class PlacedResources {
                         twiceOn(id),
                         awaited,
                         status.managed(),
-                        meta(primitive, Health.CHECK)));
+                        meta(primitive, ServiceHealth.CHECK)));
     }
 
     private List<NodeName> twiceOn(String vm) {
@@ -303,7 +304,7 @@ final class PlacedResources {
                         Optional.empty(),
                         wishes.getOrDefault(clone, List.of()),
                         Optional.ofNullable(alarms.get(primitive.id()))
-                                .map(AlarmState.Open::describe)
+                                .map(UnconfirmedFailureState.Open::describe)
                                 .or(() -> changeNote(copies)),
                         changeNote(copies).isPresent(),
                         List.of(),

@@ -1,6 +1,6 @@
 package io.systole.control.status;
 
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.report.LoadReport;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.view.Snapshot;
@@ -18,7 +18,7 @@ final class SilentDaemons {
         for (LoadReport report : cluster.reports().checks().loads()) {
             var host = Optional.of(report.host());
             if (!report.isFresh(cluster.now())
-                    && CibDocument.isOnline(cluster.document(), report.host())
+                    && CibValues.isOnline(cluster.document(), report.host())
                     && failures.stream()
                             .noneMatch(it -> it.host().equals(host) && it.task().equals("load")))
                 failures.add(

@@ -1,10 +1,10 @@
 package io.systole.control.text;
 
-import io.systole.control.view.OperatorWords;
+import io.systole.control.view.OperatorReasonText;
 import io.systole.scheduler.explain.NodeChoice;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
-import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.AdvisedImpact;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +16,13 @@ import java.util.Optional;
 /// @param choices how places were chosen; of those asked about, or of all
 /// @param impact  what the plan means for everything that runs
 public record Answers(
-        List<Advised<Why>> whys,
-        List<Advised<WhyNot>> whyNots,
+        List<AdvisedAnswer<Why>> whys,
+        List<AdvisedAnswer<WhyNot>> whyNots,
         List<NodeChoice> choices,
         Optional<AdvisedImpact> impact,
-        OperatorWords words) {
+        OperatorReasonText words) {
     public static final Answers NONE =
-            new Answers(List.of(), List.of(), List.of(), Optional.empty(), OperatorWords.NONE);
+            new Answers(List.of(), List.of(), List.of(), Optional.empty(), OperatorReasonText.NONE);
 
     public Answers {
         whys = List.copyOf(whys);
@@ -30,7 +30,7 @@ public record Answers(
         choices = List.copyOf(choices);
     }
 
-    public static Answers whyNot(Optional<Advised<WhyNot>> answer, OperatorWords words) {
+    public static Answers whyNot(Optional<AdvisedAnswer<WhyNot>> answer, OperatorReasonText words) {
         return new Answers(List.of(), answer.stream().toList(), List.of(), Optional.empty(), words);
     }
 

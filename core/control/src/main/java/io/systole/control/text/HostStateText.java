@@ -8,7 +8,7 @@ import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
-import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -136,7 +136,7 @@ public final class HostStateText {
                             blocked.awaitsMigration() ? "is not empty yet" : "must stay on",
                             blocked.remaining().stream()
                                     .flatMap(it -> it.doubt().stream())
-                                    .map(Doubt::describe)
+                                    .map(UncertainVm::describe)
                                     .collect(Collectors.joining(" ")));
         List<String> reasons = reasons(blocked);
         if (blocked.awaitsRetry() && blocked.isWorthWaitingFor())

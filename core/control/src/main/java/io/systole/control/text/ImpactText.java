@@ -1,7 +1,7 @@
 package io.systole.control.text;
 
 import io.systole.model.InstanceName;
-import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.InterruptionCause;
@@ -59,7 +59,7 @@ public final class ImpactText {
                     "  ",
                     "%s leaves %s; other instances of %s keep running"
                             .formatted(leaving.resource(), leaving.from(), leaving.service()));
-        for (Doubt doubt : impact.doubts())
+        for (UncertainVm doubt : impact.doubts())
             text.paragraph("  ", "%s is in doubt: %s".formatted(doubt.resource(), doubt.because()))
                     .labelled("    next step: ", doubt.remedy());
         // Instances of clones stay only for the VMs that need them.

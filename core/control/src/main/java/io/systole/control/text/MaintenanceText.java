@@ -1,12 +1,12 @@
 package io.systole.control.text;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.MaintenanceRun.Remark;
 import io.systole.control.workflow.MaintenanceRun.State;
-import io.systole.control.workflow.RunTerms;
+import io.systole.control.workflow.RunOptions;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.time.Duration;
@@ -65,7 +65,7 @@ public final class MaintenanceText {
     public static Optional<String> next(Snapshot cluster) {
         Element document = cluster.document();
         if (unhealthy(document).isPresent()) return unhealthy(document);
-        RunTerms terms = RunTerms.of(document);
+        RunOptions terms = RunOptions.of(document);
         Optional<NodeName> current = MaintenanceRun.current(document);
         Optional<String> away =
                 current.filter(host -> MaintenanceRun.formerBoot(document, host).isPresent())
@@ -86,7 +86,7 @@ public final class MaintenanceText {
                 (terms.reboots() && !terms.hasCommand())
                         || MaintenanceRun.remarks(cluster, current.orElseThrow()).stream()
                                 .anyMatch(it -> it != Remark.ABORTED || !terms.hasCommand());
-        var resumed = new RunTerms(terms.reboots(), terms.hasWork() || !terms.reboots(), false);
+        var resumed = new RunOptions(terms.reboots(), terms.hasWork() || !terms.reboots(), false);
         return current.filter(_ -> isWaiting)
                 .map(host ->
                         "To do the work on %s: %s%s".formatted(host, resumed.resumption(), skip));
@@ -95,7 +95,7 @@ public final class MaintenanceText {
     /// The ways out if a host does not come back from its reboot.
     public static String notBack(Element document, NodeName host, Optional<Duration> waited) {
         String state =
-                CibDocument.isOnline(document, host)
+                CibValues.isOnline(document, host)
                         ? "%s has not reported a new boot%s. If it stays so, check that it has rebooted, and that systoled runs there."
                         : "%s has been away%s since its reboot began. If it stays away, check its console, and that Pacemaker starts there.";
         return state.formatted(host, lasting(waited))
@@ -104,11 +104,11 @@ public final class MaintenanceText {
 
     /// Present if the run has paused for a failed check.
     public static Optional<String> unhealthy(Element document) {
-        return Optional.of(RunTerms.pausedFor(document))
+        return Optional.of(RunOptions.pausedFor(document))
                 .filter(it -> !it.isEmpty())
                 .map(it ->
                         "The run is paused, because %s became unhealthy. To continue, also without a repair: %s"
-                                .formatted(NameList.and(it), RunTerms.of(document).resumption()));
+                                .formatted(NameList.and(it), RunOptions.of(document).resumption()));
     }
 
     /// Present if the run has paused for lack of consent.
@@ -121,7 +121,7 @@ public final class MaintenanceText {
                                 .formatted(
                                         host,
                                         NameList.and(names),
-                                        RunTerms.of(document).resumption()));
+                                        RunOptions.of(document).resumption()));
         }
         return Optional.empty();
     }

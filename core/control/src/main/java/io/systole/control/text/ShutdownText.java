@@ -1,7 +1,7 @@
 package io.systole.control.text;
 
 import io.systole.control.quorum.QuorumLoss;
-import io.systole.control.quorum.Shutdown;
+import io.systole.control.quorum.ShutdownSafety;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -11,48 +11,49 @@ public final class ShutdownText {
     private ShutdownText() {}
 
     /// About a host on which nothing runs.
-    public static String ofEmpty(NodeName host, Shutdown shutdown) {
+    public static String ofEmpty(NodeName host, ShutdownSafety shutdown) {
         String verdict =
                 switch (shutdown) {
-                    case Shutdown.Harmless _ ->
+                    case ShutdownSafety.Harmless _ ->
                             " is empty. Shut it down: when it has left the cluster, it is safe to power off.";
-                    case Shutdown.CostsQuorum _ -> " is empty, but must stay on for the quorum.";
-                    case Shutdown.Tie(), Shutdown.Unknown() ->
+                    case ShutdownSafety.CostsQuorum _ ->
+                            " is empty, but must stay on for the quorum.";
+                    case ShutdownSafety.Tie(), ShutdownSafety.Unknown() ->
                             " is empty, but it is not known whether the quorum holds without it.";
                 };
         return host + verdict + note(host, shutdown).map(it -> " " + it).orElse("");
     }
 
     /// `may be shut down`
-    public static String brief(Shutdown shutdown) {
+    public static String brief(ShutdownSafety shutdown) {
         return switch (shutdown) {
-            case Shutdown.Harmless _ -> "may be shut down";
-            case Shutdown.CostsQuorum _ -> "must stay on for the quorum";
-            case Shutdown.Tie(), Shutdown.Unknown() -> "may be needed for the quorum";
+            case ShutdownSafety.Harmless _ -> "may be shut down";
+            case ShutdownSafety.CostsQuorum _ -> "must stay on for the quorum";
+            case ShutdownSafety.Tie(), ShutdownSafety.Unknown() -> "may be needed for the quorum";
         };
     }
 
     /// Why it must stay on, or what to mind while it is off.
-    public static Optional<String> note(NodeName host, Shutdown shutdown) {
+    public static Optional<String> note(NodeName host, ShutdownSafety shutdown) {
         return switch (shutdown) {
-            case Shutdown.Harmless(var waitsForAll) ->
+            case ShutdownSafety.Harmless(var waitsForAll) ->
                     waitsForAll
                             ? Optional.of(
                                     "While %s is off, restart no other host: it may wait for %s before it runs anything (wait_for_all)."
                                             .formatted(host, host))
                             : Optional.empty();
-            case Shutdown.CostsQuorum cost -> Optional.of(count(host, cost));
-            case Shutdown.Tie() ->
+            case ShutdownSafety.CostsQuorum cost -> Optional.of(count(host, cost));
+            case ShutdownSafety.Tie() ->
                     Optional.of(
                             "Without %s half of the votes are left, and auto_tie_breaker_node in corosync.conf decides."
                                     .formatted(host));
-            case Shutdown.Unknown() ->
+            case ShutdownSafety.Unknown() ->
                     Optional.of(
                             "Corosync has not reported its votes. Count them as root on a host: corosync-quorumtool -s");
         };
     }
 
-    private static String count(NodeName host, Shutdown.CostsQuorum cost) {
+    private static String count(NodeName host, ShutdownSafety.CostsQuorum cost) {
         if (cost.isOnlyForSbd())
             return "Without %s the other host would reset: SBD has no disk, and Corosync has two_node. First add a quorum device or an SBD disk."
                     .formatted(host);

@@ -4,8 +4,8 @@ import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
-import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.ServiceWait;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.util.Optional;
@@ -57,7 +57,7 @@ public final class WaitingText {
         // The probes of a migration that may still be copying are no news.
         if (operations.isEmpty()
                 && observed.primitives().stream()
-                        .anyMatch(it -> it.doubt().filter(Doubt::endsByItself).isPresent()))
+                        .anyMatch(it -> it.doubt().filter(UncertainVm::endsByItself).isPresent()))
             return Optional.empty();
         return Optional.of(
                 operations.isEmpty()

@@ -2,7 +2,7 @@ package io.systole.control.text;
 
 import static java.util.stream.Collectors.joining;
 
-import io.systole.control.view.OperatorWords;
+import io.systole.control.view.OperatorReasonText;
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.CauseOutline;
 import io.systole.scheduler.explain.NodeChoice;
@@ -11,7 +11,7 @@ import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.ScorePart;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
-import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedAnswer;
 import java.util.LinkedHashSet;
 import java.util.List;
 
@@ -28,7 +28,7 @@ public final class WhyText {
     public static String render(Answers answers, Display display) {
         var words = answers.words();
         var paragraphs = new LinkedHashSet<String>();
-        for (Advised<Why> advised : answers.whys()) {
+        for (AdvisedAnswer<Why> advised : answers.whys()) {
             Why why = advised.answer();
             var text = new WrappedText(display).paragraph(words.what(why));
             add(text, words.lines(why.causes()), display);
@@ -39,7 +39,7 @@ public final class WhyText {
                     .ifPresent(it -> add(text, it, words));
             paragraphs.add(text.toString());
         }
-        for (Advised<WhyNot> advised : answers.whyNots()) {
+        for (AdvisedAnswer<WhyNot> advised : answers.whyNots()) {
             WhyNot whyNot = advised.answer();
             var text = new WrappedText(display).paragraph(whyNot.describe());
             whyNot.what().ifPresent(it -> text.paragraph("  ", it));
@@ -78,7 +78,7 @@ public final class WhyText {
                     "  ", "(--verbose shows %d more.)".formatted(lines.size() - shown.size()));
     }
 
-    private static void add(WrappedText text, Advised<?> advised) {
+    private static void add(WrappedText text, AdvisedAnswer<?> advised) {
         advised.fix()
                 .ifPresent(fix ->
                         text.paragraph("  ", fix.goal().purpose() + ": " + fix.summary())
@@ -86,7 +86,7 @@ public final class WhyText {
         advised.outlook().ifPresent(it -> text.paragraph("  ", it));
     }
 
-    private static void add(WrappedText text, NodeChoice choice, OperatorWords words) {
+    private static void add(WrappedText text, NodeChoice choice, OperatorReasonText words) {
         if (choice.standings().isEmpty()) return;
         int width =
                 choice.standings().stream()
@@ -99,7 +99,7 @@ public final class WhyText {
                     ("    %-" + width + "s  ").formatted(standing.node()), render(standing, words));
     }
 
-    private static String render(NodeRating standing, OperatorWords words) {
+    private static String render(NodeRating standing, OperatorReasonText words) {
         var text = new StringBuilder("score ").append(standing.score());
         if (standing.chosen()) text.append(", chosen");
         String weights =
@@ -125,7 +125,7 @@ public final class WhyText {
     }
 
     /// Where all scores stand in view, a comparison need not repeat them.
-    private static String brief(Cause obstacle, OperatorWords words) {
+    private static String brief(Cause obstacle, OperatorReasonText words) {
         return obstacle.reason() instanceof Reason.Outweighed it
                 ? it.otherNode() + " is preferred"
                 : words.sentences(List.of(obstacle)).getFirst();

@@ -1,22 +1,22 @@
 package io.systole.control.view;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TemporaryRule;
-import io.systole.control.quorum.Shutdown;
+import io.systole.control.quorum.ShutdownSafety;
 import io.systole.model.InstanceName;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.LiveScheduler;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.HeldResource;
-import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
 import java.time.Instant;
@@ -41,9 +41,9 @@ public record ClusterView(
         boolean isSettled,
         Optional<Instant> nextTry,
         Optional<Instant> outdated,
-        List<Advised<HeldResource>> stays,
+        List<AdvisedAnswer<HeldResource>> stays,
         List<Schedule.Skipped> skippedMoves,
-        Outlook outlook) {
+        ClusterForecast outlook) {
 
     private static final String FEATURE_SET = "3.19.0";
 
@@ -61,16 +61,18 @@ public record ClusterView(
         return of(snapshot, ClusterView::staysWithoutAdvice);
     }
 
-    static List<Advised<HeldResource>> staysWithoutAdvice(Schedule schedule) {
-        return schedule.stays().stream().map(it -> new Advised<>(it, Optional.empty())).toList();
+    static List<AdvisedAnswer<HeldResource>> staysWithoutAdvice(Schedule schedule) {
+        return schedule.stays().stream()
+                .map(it -> new AdvisedAnswer<>(it, Optional.empty()))
+                .toList();
     }
 
     private static ClusterView of(
-            Snapshot snapshot, Function<Schedule, List<Advised<HeldResource>>> stays) {
+            Snapshot snapshot, Function<Schedule, List<AdvisedAnswer<HeldResource>>> stays) {
         Element document = snapshot.document();
 
-        if (!CibDocument.isAnyHostOnline(document)) return unsettled(snapshot);
-        var outlook = new Outlook(snapshot, stays);
+        if (!CibValues.isAnyHostOnline(document)) return unsettled(snapshot);
+        var outlook = new ClusterForecast(snapshot, stays);
         if (snapshot.active().isAnyOperationPending()) return unsettled(snapshot, outlook);
         var decision =
                 LiveScheduler.decide(
@@ -92,10 +94,10 @@ public record ClusterView(
 
     /// Without asking the scheduler.
     public static ClusterView unsettled(Snapshot snapshot) {
-        return unsettled(snapshot, Outlook.UNKNOWN);
+        return unsettled(snapshot, ClusterForecast.UNKNOWN);
     }
 
-    private static ClusterView unsettled(Snapshot snapshot, Outlook outlook) {
+    private static ClusterView unsettled(Snapshot snapshot, ClusterForecast outlook) {
         return new ClusterView(
                 snapshot, false, Optional.empty(), Optional.empty(), List.of(), List.of(), outlook);
     }
@@ -110,7 +112,7 @@ public record ClusterView(
                 Optional.empty(),
                 Advisor.stays(schedule),
                 schedule.skippedMoves(),
-                Outlook.UNKNOWN);
+                ClusterForecast.UNKNOWN);
     }
 
     public Element document() {
@@ -156,24 +158,24 @@ public record ClusterView(
     }
 
     /// Whether the quorum holds without this host, and without those that may have been told before that they may go.
-    public Shutdown shutdown(NodeName host) {
+    public ShutdownSafety shutdown(NodeName host) {
         Element document = document();
         List<NodeName> hosts = snapshot.clusterNodes();
         boolean isAllStopped =
                 snapshot.hosts().stream().allMatch(it -> snapshot.active().on(it).isEmpty());
-        if (isAllStopped || !hosts.contains(host) || !CibDocument.isMember(document, host))
-            return new Shutdown.Harmless(false);
+        if (isAllStopped || !hosts.contains(host) || !CibValues.isMember(document, host))
+            return new ShutdownSafety.Harmless(false);
         List<NodeName> others =
                 hosts.stream()
                         .filter(other -> !other.equals(host) && mayGoBefore(other, host))
                         .toList();
-        return Shutdown.of(host, others, snapshot.votes(), snapshot.quorumLoss());
+        return ShutdownSafety.of(host, others, snapshot.votes(), snapshot.quorumLoss());
     }
 
     /// The earlier drain keeps its permission. Where the order is not known, each must reckon with the other.
     private boolean mayGoBefore(NodeName other, NodeName host) {
         Element document = document();
-        if (!CibDocument.isOnline(document, other) || CibDocument.isShuttingDown(document, other))
+        if (!CibValues.isOnline(document, other) || CibValues.isShuttingDown(document, other))
             return true;
         boolean isLater =
                 Drain.since(document, other)
@@ -184,10 +186,10 @@ public record ClusterView(
 
     public HostState host(NodeName host) {
         Element document = document();
-        if (CibDocument.hasLeft(document, host)) return new HostState.Off();
-        if (!CibDocument.isOnline(document, host)) return new HostState.Lost();
+        if (CibValues.hasLeft(document, host)) return new HostState.Off();
+        if (!CibValues.isOnline(document, host)) return new HostState.Lost();
         SortedSet<String> active = snapshot.active().on(host);
-        if (CibDocument.isShuttingDown(document, host) && !Drain.isOn(document, host))
+        if (CibValues.isShuttingDown(document, host) && !Drain.isOn(document, host))
             return new HostState.ShuttingDown(Drain.movableOn(document, host));
         if (Drain.isReturning(document, host)) {
             var missing = new ArrayList<>(Drain.ran(document, host));
@@ -238,7 +240,7 @@ public record ClusterView(
     }
 
     /// The doubts about the parts of a resource.
-    public List<Doubt> doubts(String resource) {
+    public List<UncertainVm> doubts(String resource) {
         return parts(resource).stream().flatMap(it -> it.doubt().stream()).toList();
     }
 
@@ -252,11 +254,12 @@ public record ClusterView(
 
     /// It may run there whatever the host has answered.
     private static HostState.Remaining inDoubt(PrimitiveState state) {
-        String because = state.doubt().map(Doubt::because).orElseGet(state.migration()::describe);
+        String because =
+                state.doubt().map(UncertainVm::because).orElseGet(state.migration()::describe);
         return new HostState.Remaining(
                 state.id(),
                 because,
-                state.doubt().map(Doubt::remedy).orElse(""),
+                state.doubt().map(UncertainVm::remedy).orElse(""),
                 List.of(),
                 because,
                 state.doubt());

@@ -1,7 +1,7 @@
 package io.systole.control.view;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
 import io.systole.model.Interval;
@@ -79,7 +79,7 @@ public final class FenceDevices {
                             .filter(it -> Pattern.compile(it).matcher(host.value()).find())
                             .isPresent()
                     || level.attribute("target-attribute")
-                            .flatMap(name -> CibDocument.attribute(document, host, name))
+                            .flatMap(name -> CibValues.attribute(document, host, name))
                             .filter(level.attribute("target-value", "")::equals)
                             .isPresent();
         } catch (PatternSyntaxException matchesNothing) {
@@ -89,9 +89,7 @@ public final class FenceDevices {
 
     /// Whether a lost host resets itself, by SBD's watchdog.
     public static boolean hasWatchdog(Element document) {
-        return CibDocument.option(document, "have-watchdog")
-                        .filter(LenientParser::isTrue)
-                        .isPresent()
+        return CibValues.option(document, "have-watchdog").filter(LenientParser::isTrue).isPresent()
                 && option(document, "fencing-watchdog-timeout", "stonith-watchdog-timeout")
                         .filter(time -> time.matches(".*[1-9].*"))
                         .isPresent();
@@ -118,19 +116,19 @@ public final class FenceDevices {
 
     /// The new name counts only if the cluster's Pacemaker knows it.
     private static Optional<String> option(Element document, String name, String oldName) {
-        return CibDocument.option(document, nameInUse(document, name))
-                .or(() -> CibDocument.option(document, oldName));
+        return CibValues.option(document, nameInUse(document, name))
+                .or(() -> CibValues.option(document, oldName));
     }
 
     /// The name under which fencing has been switched off.
     public static String enablingOption(Element document) {
         String name = nameInUse(document, "fencing-enabled");
-        return CibDocument.option(document, name).isPresent() ? name : "stonith-enabled";
+        return CibValues.option(document, name).isPresent() ? name : "stonith-enabled";
     }
 
     private static String nameInUse(Element document, String name) {
         var version =
-                CibDocument.option(document, "dc-version")
+                CibValues.option(document, "dc-version")
                         .flatMap(PacemakerVersion::parse)
                         .orElse(PacemakerVersion.NEWEST);
         return version.nameInsteadOf(name).orElse(name);

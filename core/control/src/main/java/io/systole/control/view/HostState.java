@@ -1,6 +1,6 @@
 package io.systole.control.view;
 
-import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.List;
@@ -56,7 +56,7 @@ public sealed interface HostState {
         public boolean awaitsMigration() {
             return remaining.stream()
                     .flatMap(it -> it.doubt().stream())
-                    .anyMatch(Doubt::endsByItself);
+                    .anyMatch(UncertainVm::endsByItself);
         }
 
         /// `web, db`
@@ -73,7 +73,7 @@ public sealed interface HostState {
             String remedy,
             List<PrimitiveState.FailedMigration> failures,
             String kind,
-            Optional<Doubt> doubt) {
+            Optional<UncertainVm> doubt) {
         Remaining(
                 String resource,
                 String because,

@@ -4,7 +4,7 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -58,7 +58,7 @@ final class RemainingWork {
 
     private void addPending(Snapshot cluster) {
         for (String host : histories.nodes()) {
-            if (!CibDocument.isOnline(cluster.document(), new NodeName(host))) continue;
+            if (!CibValues.isOnline(cluster.document(), new NodeName(host))) continue;
             for (var history : histories.on(host).entrySet())
                 for (HistoryEntry entry : history.getValue())
                     if (ActiveOnHost.isPending(entry)) add(history.getKey(), entry.task(), host);

@@ -6,7 +6,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
 import io.systole.control.report.DaemonReports;
@@ -98,18 +98,18 @@ public final class Snapshot {
     public Optional<Votes> votes() {
         var gone =
                 clusterNodes().stream()
-                        .filter(host -> !CibDocument.isMember(document, host))
+                        .filter(host -> !CibValues.isMember(document, host))
                         .toList();
         return reports.votes().map(votes -> votes.without(gone));
     }
 
     /// The fencing after which a host is down, or the failed attempt that leaves it lost.
     public Optional<PastFencing> fencing(NodeName host) {
-        if (CibDocument.isOnline(document, host)) return Optional.empty();
-        boolean isDown = CibDocument.hasLeft(document, host);
+        if (CibValues.isOnline(document, host)) return Optional.empty();
+        boolean isDown = CibValues.hasLeft(document, host);
         // Fencing erases the histories of a host. One that has them has been back since.
         if (isDown
-                && CibDocument.nodeState(document, host)
+                && CibValues.nodeState(document, host)
                         .flatMap(state -> state.child("lrm"))
                         .isPresent()) return Optional.empty();
         return reports.fencings().stream()
@@ -148,12 +148,12 @@ public final class Snapshot {
 
     /// The hosts that have a vote.
     public List<NodeName> clusterNodes() {
-        return List.copyOf(CibDocument.clusterNodes(document).keySet());
+        return List.copyOf(CibValues.clusterNodes(document).keySet());
     }
 
     /// With remote nodes.
     public List<NodeName> hosts() {
-        return List.copyOf(CibDocument.hosts(document).keySet());
+        return List.copyOf(CibValues.hosts(document).keySet());
     }
 
     /// The names of all resources.

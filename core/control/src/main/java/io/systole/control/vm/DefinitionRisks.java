@@ -3,7 +3,7 @@ package io.systole.control.vm;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.HostUse;
 import io.systole.control.definition.MigrationObstacle;
-import io.systole.control.migration.CheckResult.Found;
+import io.systole.control.migration.PrecheckResult.Found;
 import io.systole.control.report.VmFinding.Kind;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.HostUse;
 import io.systole.control.definition.PathLocation;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public final class StorageResources {
     private final List<Devices> devices = new ArrayList<>();
 
     public StorageResources(Snapshot cluster, NodeName host) {
-        for (Element top : CibDocument.entries(cluster.document(), "resources").toList())
+        for (Element top : CibValues.entries(cluster.document(), "resources").toList())
             for (Element primitive : top.everything().filter(it -> it.is("primitive")).toList()) {
                 // In a clone only the instances have parameters.
                 String instance =

@@ -1,14 +1,14 @@
 package io.systole.control.vm;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.Definition.Kind;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Dependencies;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.migration.Preflight;
+import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.view.Snapshot;
 import io.systole.model.LenientParser;
 import io.systole.model.MemoryAttributes;
@@ -43,12 +43,12 @@ public final class VmResources {
 
     public VmResources(Snapshot cluster) {
         this.cluster = cluster;
-        this.guests = Preflight.defined(cluster, cluster.hosts().getFirst());
-        this.unusedId = CibDocument.unusedIds(cluster.document());
+        this.guests = PrecheckPolicy.defined(cluster, cluster.hosts().getFirst());
+        this.unusedId = CibValues.unusedIds(cluster.document());
     }
 
     public boolean isTaken(String id) {
-        return !CibDocument.unusedIds(cluster.document()).apply(id).equals(id)
+        return !CibValues.unusedIds(cluster.document()).apply(id).equals(id)
                 || cluster.hosts().stream().anyMatch(it -> it.isSame(id));
     }
 
@@ -135,7 +135,7 @@ public final class VmResources {
     }
 
     private Stream<String> capacities() {
-        return CibDocument.entries(cluster.document(), "nodes")
+        return CibValues.entries(cluster.document(), "nodes")
                 .flatMap(it -> it.children("utilization"))
                 .flatMap(it -> it.children("nvpair"))
                 .map(it -> it.attribute("name", ""));
@@ -188,7 +188,7 @@ public final class VmResources {
         return withStorage(
                 vm.notes()
                         .in(
-                                CibDocument.changingSection(
+                                CibValues.changingSection(
                                         document, "resources", it -> it.adding(primitive)),
                                 id),
                 id,
@@ -223,7 +223,7 @@ public final class VmResources {
                 document,
                 vm,
                 primitive ->
-                        Edit.existingChild(
+                        TreeEdit.existingChild(
                                 primitive,
                                 it -> it.is("utilization"),
                                 block ->
@@ -272,7 +272,7 @@ public final class VmResources {
                         isPromoted ? colocation.with("with-rsc-role", promotedRole()) : colocation);
         }
         constraints.replaceAll(it -> it.with("id", unusedId.apply(it.id())));
-        return CibDocument.changingConstraints(
+        return CibValues.changingConstraints(
                 document,
                 it ->
                         it.withChildren(

@@ -1,15 +1,15 @@
 package io.systole.control.why;
 
-import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.text.Answers;
 import io.systole.control.text.HostStateText;
 import io.systole.control.view.ClusterView;
-import io.systole.control.view.OperatorWords;
+import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.explain.NodeRating;
 import io.systole.scheduler.explain.Why;
-import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedAnswer;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,7 +29,7 @@ public record WhyReport(
     /// @param possible whether the resource could run there, and only prefers another host
     public record ComparedHost(
             NodeName name, boolean chosen, boolean possible, String score, List<String> reasons) {
-        private static ComparedHost of(NodeRating rating, OperatorWords words) {
+        private static ComparedHost of(NodeRating rating, OperatorReasonText words) {
             return new ComparedHost(
                     rating.node(),
                     rating.chosen(),
@@ -45,19 +45,20 @@ public record WhyReport(
     }
 
     /// The same with those of the troubles that concern it.
-    public WhyReport with(List<DomainTrouble> troubles) {
-        var sentences = DomainTrouble.about(thing, troubles).stream().map(DomainTrouble::sentence);
+    public WhyReport with(List<LeftoverDomain> troubles) {
+        var sentences =
+                LeftoverDomain.about(thing, troubles).stream().map(LeftoverDomain::sentence);
         return new WhyReport(
                 thing, answer, because, Stream.concat(sentences, advice.stream()).toList(), hosts);
     }
 
     /// For a group or clone, about all that belongs to it.
     public static List<WhyReport> of(Snapshot cluster, String resource) {
-        Answers answers = Reasons.why(cluster, resource);
+        Answers answers = PlacementExplainer.why(cluster, resource);
         return answers.whys().stream().map(it -> of(it, answers)).toList();
     }
 
-    private static WhyReport of(Advised<Why> advised, Answers answers) {
+    private static WhyReport of(AdvisedAnswer<Why> advised, Answers answers) {
         Why why = advised.answer();
         var words = answers.words();
         var hosts =
@@ -75,7 +76,7 @@ public record WhyReport(
 
     /// Empty if there is no such resource or host.
     public static List<WhyReport> whyNot(Snapshot cluster, String resource, NodeName host) {
-        Answers answers = Reasons.whyNot(cluster, resource, host);
+        Answers answers = PlacementExplainer.whyNot(cluster, resource, host);
         return answers.whyNots().stream()
                 .map(it ->
                         new WhyReport(

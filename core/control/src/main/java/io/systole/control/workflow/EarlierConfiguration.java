@@ -1,9 +1,9 @@
 package io.systole.control.workflow;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.edit.EditedDefinitions;
 import io.systole.control.edit.ResourceSettings;
@@ -23,7 +23,7 @@ public final class EarlierConfiguration {
 
     public static Element restored(Element present, Element earlier) {
         Element changed =
-                Edit.existingChild(
+                TreeEdit.existingChild(
                         present,
                         child -> child.is("configuration"),
                         now -> earlier.child("configuration").orElse(now));
@@ -31,10 +31,10 @@ public final class EarlierConfiguration {
             changed = TemporaryRule.removed(changed, resource);
         for (String resource : Restart.resources(changed)) changed = Restart.end(changed, resource);
         changed = RestartInPlace.withoutAny(changed);
-        for (FailedCheck old : FailedChecks.noted(changed))
-            changed = FailedChecks.without(changed, old.resource());
-        for (FailedCheck now : FailedChecks.noted(present))
-            changed = FailedChecks.with(changed, now);
+        for (FailedCheck old : FailedCheckNotes.noted(changed))
+            changed = FailedCheckNotes.without(changed, old.resource());
+        for (FailedCheck now : FailedCheckNotes.noted(present))
+            changed = FailedCheckNotes.with(changed, now);
         // The files of the definitions are not restored, so the notes about them stay true.
         var noted = new LinkedHashSet<>(DefinitionNotes.all(changed).keySet());
         noted.addAll(DefinitionNotes.all(present).keySet());
@@ -43,16 +43,16 @@ public final class EarlierConfiguration {
             changed =
                     EditedDefinitions.asIn(
                             present, DefinitionNotes.of(present, vm).in(changed, vm), vm);
-        for (NodeName host : CibDocument.hosts(changed).keySet())
+        for (NodeName host : CibValues.hosts(changed).keySet())
             for (String name : UNDER_WAY) changed = withPresent(changed, present, host, name);
         return changed;
     }
 
     private static Element withPresent(
             Element changed, Element present, NodeName host, String name) {
-        Optional<String> now = CibDocument.attribute(present, host, name);
-        if (now.equals(CibDocument.attribute(changed, host, name))) return changed;
-        return now.map(value -> CibDocument.withAttribute(changed, host, name, value))
-                .orElseGet(() -> CibDocument.withoutAttribute(changed, host, name));
+        Optional<String> now = CibValues.attribute(present, host, name);
+        if (now.equals(CibValues.attribute(changed, host, name))) return changed;
+        return now.map(value -> CibValues.withAttribute(changed, host, name, value))
+                .orElseGet(() -> CibValues.withoutAttribute(changed, host, name));
     }
 }

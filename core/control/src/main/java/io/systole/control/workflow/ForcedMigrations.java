@@ -1,9 +1,9 @@
 package io.systole.control.workflow;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
-import io.systole.control.edit.Migration;
+import io.systole.control.edit.MigrationRule;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
@@ -69,7 +69,7 @@ public final class ForcedMigrations {
     }
 
     static boolean exist(Element document) {
-        return CibDocument.clusterNodes(document).keySet().stream()
+        return CibValues.clusterNodes(document).keySet().stream()
                 .anyMatch(it -> !on(document, it).isEmpty());
     }
 
@@ -86,7 +86,7 @@ public final class ForcedMigrations {
             List<String> vms = on(changed, host);
             if (!vms.isEmpty()
                     && vms.stream().noneMatch(it -> isAskedToLeave(view, changed, it, host)))
-                document = CibDocument.withoutTraceOf(document, host, UnfitHosts.FORCED);
+                document = CibValues.withoutTraceOf(document, host, UnfitHosts.FORCED);
         }
         return document;
     }
@@ -96,16 +96,16 @@ public final class ForcedMigrations {
         return view.parts(vm).stream().anyMatch(it -> it.nodes().contains(host))
                 && (Drain.isOn(document, host)
                         || view.snapshot().clusterNodes().stream()
-                                .anyMatch(it -> Migration.isRequested(document, vm, it)));
+                                .anyMatch(it -> MigrationRule.isRequested(document, vm, it)));
     }
 
     private static List<String> on(Element document, NodeName host) {
-        return CibDocument.attribute(document, host, UnfitHosts.FORCED)
+        return CibValues.attribute(document, host, UnfitHosts.FORCED)
                 .map(it -> List.of(it.split(",")))
                 .orElse(List.of());
     }
 
     private static Element with(Element document, NodeName host, Collection<String> vms) {
-        return CibDocument.withAttribute(document, host, UnfitHosts.FORCED, String.join(",", vms));
+        return CibValues.withAttribute(document, host, UnfitHosts.FORCED, String.join(",", vms));
     }
 }

@@ -1,12 +1,12 @@
 package io.systole.control.workflow;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TemporaryRule;
-import io.systole.control.quorum.Shutdown;
-import io.systole.control.report.RunCommand;
+import io.systole.control.quorum.ShutdownSafety;
+import io.systole.control.report.RunCommandState;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
@@ -101,8 +101,8 @@ public final class MaintenanceRun {
     /// Whether the command of the run is gone, and the run can't end without one.
     public static boolean isInterrupted(Snapshot cluster) {
         Element document = cluster.document();
-        if (cluster.reports().runCommand() != RunCommand.GONE
-                || !RunTerms.of(document).hasCommand()) return false;
+        if (cluster.reports().runCommand() != RunCommandState.GONE
+                || !RunOptions.of(document).hasCommand()) return false;
         Optional<NodeName> current = current(document);
         if (current.filter(host -> has(document, host, Remark.FAILED)).isPresent()) return false;
         return of(document).containsValue(State.WAITING)
@@ -138,12 +138,12 @@ public final class MaintenanceRun {
 
     /// What the drain of the host would interrupt without consent, if the run has paused for that.
     public static List<String> unaccepted(Element document, NodeName host) {
-        return RunNote.of(document, host).flatMap(it -> it.list(UNACCEPTED)).orElse(List.of());
+        return RunHostState.of(document, host).flatMap(it -> it.list(UNACCEPTED)).orElse(List.of());
     }
 
     /// Whether the host is in the cluster with another boot id than this one.
     public static boolean hasRebooted(Snapshot cluster, NodeName host, String formerBoot) {
-        return CibDocument.hasJoined(cluster.document(), host)
+        return CibValues.hasJoined(cluster.document(), host)
                 && cluster.reports()
                         .checks()
                         .boot(host)
@@ -161,8 +161,9 @@ public final class MaintenanceRun {
     /// The hosts of the current or last run, in its order.
     public static SequencedMap<NodeName, State> of(Element document) {
         var states = new LinkedHashMap<NodeName, State>();
-        CibDocument.hosts(document).keySet().stream()
-                .flatMap(host -> RunNote.of(document, host).map(it -> Map.entry(host, it)).stream())
+        CibValues.hosts(document).keySet().stream()
+                .flatMap(host ->
+                        RunHostState.of(document, host).map(it -> Map.entry(host, it)).stream())
                 .filter(it -> it.getValue().position() > 0)
                 .sorted(Comparator.comparingInt(it -> it.getValue().position()))
                 .forEach(it -> states.put(it.getKey(), it.getValue().state()));
@@ -178,26 +179,26 @@ public final class MaintenanceRun {
     }
 
     private static Optional<String> value(Element document, NodeName host, String word) {
-        return RunNote.of(document, host).flatMap(it -> it.value(word));
+        return RunHostState.of(document, host).flatMap(it -> it.value(word));
     }
 
-    static Element noting(Element document, NodeName host, UnaryOperator<RunNote> change) {
-        return RunNote.of(document, host)
+    static Element noting(Element document, NodeName host, UnaryOperator<RunHostState> change) {
+        return RunHostState.of(document, host)
                 .map(it -> change.apply(it).in(document, host))
                 .orElse(document);
     }
 
     private static List<String> ran(Element document, NodeName host) {
-        return RunNote.of(document, host).map(RunNote::ran).orElse(List.of());
+        return RunHostState.of(document, host).map(RunHostState::ran).orElse(List.of());
     }
 
     public static Element begin(Element document, List<NodeName> hosts) {
         Element changed = document;
-        for (NodeName host : CibDocument.hosts(document).keySet()) {
+        for (NodeName host : CibValues.hosts(document).keySet()) {
             int position = hosts.indexOf(host) + 1;
             State state = position > 0 ? State.WAITING : State.SKIPPED;
             List<String> there = Drain.movableOn(document, host);
-            changed = new RunNote(position, state, List.of(), there).in(changed, host);
+            changed = new RunHostState(position, state, List.of(), there).in(changed, host);
         }
         return changed;
     }
@@ -205,7 +206,7 @@ public final class MaintenanceRun {
     /// The end of the run leaves the resource where it is then.
     public static Element withoutReturn(Element document, String resource) {
         Element changed = document;
-        for (NodeName host : CibDocument.hosts(document).keySet()) {
+        for (NodeName host : CibValues.hosts(document).keySet()) {
             var others = new ArrayList<>(ran(document, host));
             if (others.remove(resource)) changed = noting(changed, host, it -> it.withRan(others));
         }
@@ -217,7 +218,7 @@ public final class MaintenanceRun {
                 word ->
                         word.equals(Remark.ABORTED.toString())
                                 ? state != State.DONE
-                                : RunTerms.WORDS.contains(word) && !state.isOver();
+                                : RunOptions.WORDS.contains(word) && !state.isOver();
         return noting(document, host, it -> it.with(state).keeping(isKept));
     }
 
@@ -231,7 +232,7 @@ public final class MaintenanceRun {
     /// Whether there are hosts to come, or something that is wanted back after the last one.
     static boolean isOpen(Element document) {
         return !of(document).values().stream().allMatch(State::isOver)
-                || CibDocument.hosts(document).keySet().stream()
+                || CibValues.hosts(document).keySet().stream()
                         .anyMatch(host -> !ran(document, host).isEmpty());
     }
 
@@ -249,7 +250,7 @@ public final class MaintenanceRun {
     }
 
     public static Element resumed(Element document) {
-        return replacing(RunTerms.tolerating(document), State.PAUSED, State.WAITING);
+        return replacing(RunOptions.tolerating(document), State.PAUSED, State.WAITING);
     }
 
     /// Skips all hosts that have not begun.
@@ -279,7 +280,7 @@ public final class MaintenanceRun {
         Element document = cluster.document();
         if (of(document).get(host) == State.DRAINING)
             return paused(skipped(document, cluster.now()));
-        return RunTerms.lacksReboot(cluster, host)
+        return RunOptions.lacksReboot(cluster, host)
                 ? skipped(document, cluster.now())
                 : worked(document, host, cluster.now());
     }
@@ -290,9 +291,9 @@ public final class MaintenanceRun {
         List<String> unhealthy =
                 remaining(document).isEmpty()
                         ? List.of()
-                        : RunTerms.newlyUnhealthy(view.snapshot());
+                        : RunOptions.newlyUnhealthy(view.snapshot());
         if (!unhealthy.isEmpty())
-            return Optional.of(RunTerms.pausingFor(paused(document), unhealthy))
+            return Optional.of(RunOptions.pausingFor(paused(document), unhealthy))
                     .filter(_ -> view.allowsChange());
         Optional<NodeName> current = current(document);
         if (current.isPresent()) return due(view, current.get());
@@ -309,7 +310,7 @@ public final class MaintenanceRun {
 
     private static Element beginTurn(Snapshot cluster, NodeName host) {
         Element drained = Drain.begin(cluster.document(), host, cluster.now());
-        if (RunTerms.isForced(drained)) {
+        if (RunOptions.isForced(drained)) {
             Snapshot draining = cluster.with(drained);
             drained =
                     ForcedMigrations.overriding(
@@ -317,7 +318,7 @@ public final class MaintenanceRun {
                             ForcedMigrations.ofDrain(
                                     draining, draining.schedule().stays(), List.of(host)));
         }
-        String unaccepted = String.join(",", RunTerms.unaccepted(cluster, host, drained));
+        String unaccepted = String.join(",", RunOptions.unaccepted(cluster, host, drained));
         return unaccepted.isEmpty()
                 ? with(drained, host, State.DRAINING)
                 : noting(paused(cluster.document()), host, it -> it.with(UNACCEPTED, unaccepted));
@@ -327,7 +328,7 @@ public final class MaintenanceRun {
         return noting(
                 with(cluster.document(), host, State.WORKING),
                 host,
-                it -> RunTerms.emptied(it, cluster.reports().checks().boot(host)));
+                it -> RunOptions.emptied(it, cluster.reports().checks().boot(host)));
     }
 
     /// After the last host, moves all resources back that are still elsewhere. All at once, so that the
@@ -335,7 +336,7 @@ public final class MaintenanceRun {
     private static Optional<Element> moveAllBack(ClusterView view) {
         Element document = view.document();
         Element changed = document;
-        for (NodeName host : CibDocument.hosts(document).keySet()) {
+        for (NodeName host : CibValues.hosts(document).keySet()) {
             // A host that was left out still has the reason for the run.
             if (of(document).containsKey(host) && !Drain.isOn(document, host))
                 changed = Drain.withoutReason(changed, host);
@@ -347,7 +348,7 @@ public final class MaintenanceRun {
                     changed = TemporaryRule.added(changed, resource, host, view.now());
             changed = noting(changed, host, it -> it.withRan(List.of()));
         }
-        return CibDocument.isSame(document, changed)
+        return CibValues.isSame(document, changed)
                 ? Optional.empty()
                 : Optional.of(LiveReturn.only(view.snapshot(), changed));
     }
@@ -357,9 +358,9 @@ public final class MaintenanceRun {
         return switch (of(document).get(host)) {
             case DRAINING ->
                     view.host(host) instanceof HostState.Empty
-                                    && !(view.shutdown(host) instanceof Shutdown.CostsQuorum)
-                                    && RunTerms.pausedFor(document).isEmpty()
-                                    && !FailedChecks.isAnyAwaited(
+                                    && !(view.shutdown(host) instanceof ShutdownSafety.CostsQuorum)
+                                    && RunOptions.pausedFor(document).isEmpty()
+                                    && !FailedCheckNotes.isAnyAwaited(
                                             view,
                                             Drain.ran(document, host).stream()
                                                     .flatMap(it ->

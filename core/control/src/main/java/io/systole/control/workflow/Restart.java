@@ -2,7 +2,7 @@ package io.systole.control.workflow;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.LocationRule;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /// Stops a resource, and starts it again when it is down.
 ///
-/// The resource gets `target-role=Stopped` under a rule with an end. [FollowUp] removes it when the resource is down. If nothing
+/// The resource gets `target-role=Stopped` under a rule with an end. [PendingChanges] removes it when the resource is down. If nothing
 /// does that, Pacemaker starts the resource by itself when the rule has ended.
 public final class Restart {
     static final String PREFIX = "systole-restart-";
@@ -88,7 +88,7 @@ public final class Restart {
     public static Optional<Element> due(ClusterView view) {
         Element document = view.document();
         // Before this host has joined, every resource seems stopped.
-        if (!CibDocument.isAnyHostOnline(document)) return Optional.empty();
+        if (!CibValues.isAnyHostOnline(document)) return Optional.empty();
 
         return resources(document).stream()
                 .filter(resource ->

@@ -1,8 +1,8 @@
 package io.systole.control.workflow;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.cib.document.TreeEdit;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.LocationRule;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.view.ClusterView;
@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 
 /// Lets what a [Restart] stops start again where it ran: a stopped resource has no stickiness.
 ///
-/// Each of them gets a location rule with an end. [FollowUp] removes the rules when all have started, there or elsewhere.
+/// Each of them gets a location rule with an end. [PendingChanges] removes the rules when all have started, there or elsewhere.
 public final class RestartInPlace {
     private static final String INFIX = "-keeps-";
 
@@ -45,10 +45,10 @@ public final class RestartInPlace {
                             it.from(),
                             stopping.now().plus(LIFETIME));
             changed =
-                    CibDocument.changingSection(
+                    CibValues.changingSection(
                             changed,
                             "constraints",
-                            list -> Edit.childWithId(list, rule, _ -> rule));
+                            list -> TreeEdit.childWithId(list, rule, _ -> rule));
         }
         return changed;
     }
@@ -88,12 +88,12 @@ public final class RestartInPlace {
         List<Element> rules = rules(document, restarts);
         return rules.isEmpty()
                 ? document
-                : CibDocument.changingSection(
-                        document, "constraints", list -> Edit.without(list, rules::contains));
+                : CibValues.changingSection(
+                        document, "constraints", list -> TreeEdit.without(list, rules::contains));
     }
 
     private static List<Element> rules(Element document, Predicate<String> restarts) {
-        return CibDocument.entries(document, "constraints")
+        return CibValues.entries(document, "constraints")
                 .filter(rule -> restarted(rule).filter(restarts).isPresent())
                 .toList();
     }

@@ -1,9 +1,9 @@
 package io.systole.control.workflow;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.report.Reported;
 import io.systole.control.view.Snapshot;
@@ -12,8 +12,8 @@ import io.systole.model.Interval;
 import io.systole.model.NodeName;
 import io.systole.model.ParameterDigest;
 import io.systole.model.Task;
-import io.systole.scheduler.migrationhistory.ArrivalCheck;
-import io.systole.scheduler.migrationhistory.Health;
+import io.systole.scheduler.migrationhistory.ArrivalMonitor;
+import io.systole.scheduler.migrationhistory.ServiceHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                         .flatMap(Interval::parse)
                         .map(Interval::toDuration)
                         .orElse(USUAL_TIMEOUT);
-        return ResourceSettings.value(document, vm, Health.CHECK)
+        return ResourceSettings.value(document, vm, ServiceHealth.CHECK)
                 .map(it -> new ServiceCheck(it, timeout));
     }
 
@@ -87,7 +87,7 @@ public record ServiceCheck(String spec, Duration timeout) {
         if (of(changed, vm).filter(it -> it.spec.equals(spec)).isEmpty())
             changed =
                     ResourceSettings.with(
-                            FailedChecks.without(changed, vm), vm, Health.CHECK, spec);
+                            FailedCheckNotes.without(changed, vm), vm, ServiceHealth.CHECK, spec);
         if (!ResourceSettings.value(changed, vm, TIMEOUT)
                 .equals(Optional.of(timeout.toSeconds() + "s")))
             changed = ResourceSettings.with(changed, vm, TIMEOUT, timeout.toSeconds() + "s");
@@ -132,18 +132,18 @@ public record ServiceCheck(String spec, Duration timeout) {
     private static Element withStart(
             Element document, String vm, Duration present, Duration needed) {
         String timeout = Math.max(present.toSeconds(), needed.toSeconds()) + "s";
-        String id = CibDocument.unusedIds(document).apply(vm + "-start-for-check");
+        String id = CibValues.unusedIds(document).apply(vm + "-start-for-check");
         Element made = Element.of("op", "id", id, "name", "start", "interval", "0s");
         return ResourceSettings.changing(
                 document,
                 vm,
                 resource ->
-                        Edit.child(
+                        TreeEdit.child(
                                 resource,
                                 it -> it.is("operations") && it.attribute("id-ref").isEmpty(),
                                 Element.of("operations"),
                                 all ->
-                                        Edit.child(
+                                        TreeEdit.child(
                                                 all,
                                                 it -> it.attribute("name", "").equals("start"),
                                                 made,
@@ -155,11 +155,11 @@ public record ServiceCheck(String spec, Duration timeout) {
 
     /// The script stays for a `migration-check`.
     public static Element removed(Snapshot cluster, String vm) {
-        Element changed = FailedChecks.without(cluster.document(), vm);
-        for (String name : List.of(Health.CHECK, TIMEOUT, DIGEST))
+        Element changed = FailedCheckNotes.without(cluster.document(), vm);
+        for (String name : List.of(ServiceHealth.CHECK, TIMEOUT, DIGEST))
             changed = ResourceSettings.without(changed, vm, name);
         var scripts = new ArrayList<>(scripts(cluster, vm));
-        if (cluster.observe().metaAttribute(vm, ArrivalCheck.NAME).isPresent()
+        if (cluster.observe().metaAttribute(vm, ArrivalMonitor.NAME).isPresent()
                 || !scripts.remove(SCRIPT)) return changed;
         if (!scripts.isEmpty())
             return ResourceSettings.withParameter(
@@ -172,7 +172,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                                 resource.children().stream()
                                         .map(it ->
                                                 it.is("instance_attributes")
-                                                        ? Edit.withoutPair(it, PARAMETER)
+                                                        ? TreeEdit.withoutPair(it, PARAMETER)
                                                         : it)
                                         .toList()));
     }
@@ -242,7 +242,7 @@ public record ServiceCheck(String spec, Duration timeout) {
     public static List<NodeName> hostsInDoubt(Snapshot cluster) {
         return cluster.clusterNodes().stream()
                 .filter(it ->
-                        CibDocument.isOnline(cluster.document(), it)
+                        CibValues.isOnline(cluster.document(), it)
                                 && cluster.reports().checks().boot(it).isEmpty())
                 .toList();
     }

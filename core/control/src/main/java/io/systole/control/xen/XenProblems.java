@@ -1,7 +1,7 @@
 package io.systole.control.xen;
 
-import io.systole.control.report.DomainTrouble;
-import io.systole.control.report.DomainTrouble.Kind;
+import io.systole.control.report.LeftoverDomain;
+import io.systole.control.report.LeftoverDomain.Kind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,23 +11,25 @@ public final class XenProblems {
     private XenProblems() {}
 
     /// Suspended guests first.
-    public static List<DomainTrouble> of(List<Sighting> reported, XenResources cluster) {
-        List<Sighting> all = reported.stream().filter(it -> cluster.isOnline(it.host())).toList();
+    public static List<LeftoverDomain> of(List<XenDomainReport> reported, XenResources cluster) {
+        List<XenDomainReport> all =
+                reported.stream().filter(it -> cluster.isOnline(it.host())).toList();
         return all.stream()
                 .map(it ->
                         it.domain().isCopy()
-                                ? leftover(it, Removal.of(it, all, cluster))
+                                ? leftover(it, LeftoverRemoval.of(it, all, cluster))
                                 : suspended(it, all).or(() -> paused(it, all, cluster)))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(it -> it.kind() != Kind.SUSPENDED))
                 .toList();
     }
 
-    private static Optional<DomainTrouble> leftover(Sighting copy, Removal removal) {
+    private static Optional<LeftoverDomain> leftover(
+            XenDomainReport copy, LeftoverRemoval removal) {
         String vm = copy.resource();
         String name = copy.domain().name();
         String what =
-                removal instanceof Removal.Unanswered
+                removal instanceof LeftoverRemoval.Unanswered
                         ? "%s has a domain %s, although no migration of %s is known to be under way."
                                 .formatted(copy.host(), name, vm)
                         : "A failed migration has left the domain %s on %s; %s can't migrate %s while it exists."
@@ -41,7 +43,7 @@ public final class XenProblems {
         String command = "xl destroy " + quoted(name);
         return remedy(copy, removal)
                 .map(it ->
-                        new DomainTrouble(
+                        new LeftoverDomain(
                                 vm,
                                 copy.host(),
                                 Kind.LEFTOVER,
@@ -50,31 +52,31 @@ public final class XenProblems {
                                 command));
     }
 
-    private static Optional<String> remedy(Sighting copy, Removal removal) {
+    private static Optional<String> remedy(XenDomainReport copy, LeftoverRemoval removal) {
         String vm = copy.resource();
         return switch (removal) {
-            case Removal.MigrationUnderWay() -> Optional.empty();
-            case Removal.Allowed(var host) ->
+            case LeftoverRemoval.MigrationUnderWay() -> Optional.empty();
+            case LeftoverRemoval.Allowed(var host) ->
                     Optional.of(
                             "%s runs on %s, so systoled removes it. If it stays"
                                     .formatted(vm, host));
-            case Removal.Unanswered() ->
+            case LeftoverRemoval.Unanswered() ->
                     Optional.of(
                             "systoled keeps it until another host confirms that %s runs there. If you see that it does, and is not migrating"
                                     .formatted(vm));
-            case Removal.GuestStandsStill(var host) ->
+            case LeftoverRemoval.GuestStandsStill(var host) ->
                     Optional.of(
                             "Keep it while %s is paused on %s. If it stays after that"
                                     .formatted(vm, host));
-            case Removal.GuestOnSameHost() ->
+            case LeftoverRemoval.GuestOnSameHost() ->
                     Optional.of(
                             "systoled keeps it, as %s runs on the same host with the same disks. When it no longer does"
                                     .formatted(vm));
-            case Removal.Unmanaged(var host) ->
+            case LeftoverRemoval.Unmanaged(var host) ->
                     Optional.of(
                             "%s runs on %s, but systoled touches nothing that is unmanaged or in maintenance. To remove it"
                                     .formatted(vm, host));
-            case Removal.NoQuorum(var host) ->
+            case LeftoverRemoval.NoQuorum(var host) ->
                     Optional.of(
                             "%s runs on %s, but systoled touches nothing without quorum. To remove it"
                                     .formatted(vm, host));
@@ -82,9 +84,10 @@ public final class XenProblems {
     }
 
     /// `xl` resumes a guest when a migration of it fails, as each does that meets a leftover. The clean-up ends the back-off.
-    private static Optional<DomainTrouble> suspended(Sighting guest, List<Sighting> all) {
-        Domain domain = guest.domain();
-        if (domain.state() != Domain.State.SUSPENDED || domain.isSent()) return Optional.empty();
+    private static Optional<LeftoverDomain> suspended(
+            XenDomainReport guest, List<XenDomainReport> all) {
+        XenDomain domain = guest.domain();
+        if (domain.state() != XenDomain.State.SUSPENDED || domain.isSent()) return Optional.empty();
         String vm = guest.resource();
         Optional<String> retry =
                 all.stream()
@@ -95,7 +98,7 @@ public final class XenProblems {
                                         .formatted(quoted(vm), quoted(it.host().value())))
                         .findFirst();
         return Optional.of(
-                new DomainTrouble(
+                new LeftoverDomain(
                         vm,
                         guest.host(),
                         Kind.SUSPENDED,
@@ -108,16 +111,16 @@ public final class XenProblems {
     }
 
     /// By `xl pause`. A domain that a start or a migration has paused must not be resumed: the guest might then run twice.
-    private static Optional<DomainTrouble> paused(
-            Sighting guest, List<Sighting> all, XenResources cluster) {
-        Domain domain = guest.domain();
+    private static Optional<LeftoverDomain> paused(
+            XenDomainReport guest, List<XenDomainReport> all, XenResources cluster) {
+        XenDomain domain = guest.domain();
         String vm = guest.resource();
-        if (domain.state() != Domain.State.PAUSED
+        if (domain.state() != XenDomain.State.PAUSED
                 || domain.isSent()
                 || all.stream().anyMatch(it -> it.isCopyOf(domain))
                 || !cluster.restsOn(vm, guest.host())) return Optional.empty();
         return Optional.of(
-                new DomainTrouble(
+                new LeftoverDomain(
                         vm,
                         guest.host(),
                         Kind.SUSPENDED,

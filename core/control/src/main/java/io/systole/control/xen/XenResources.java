@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -84,7 +84,7 @@ public final class XenResources {
     }
 
     boolean isOnline(NodeName host) {
-        return CibDocument.isOnline(snapshot.document(), host);
+        return CibValues.isOnline(snapshot.document(), host);
     }
 
     boolean hasQuorum() {

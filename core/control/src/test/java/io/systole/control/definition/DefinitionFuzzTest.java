@@ -113,9 +113,9 @@ class DefinitionFuzzTest {
 
     private static boolean isValid(String text) {
         assertTrue(DefinitionChecksum.of(text).matches("\\d+"));
-        Parsed parsed = Definition.parse(Definition.Kind.of(text), text);
+        ParseResult parsed = Definition.parse(Definition.Kind.of(text), text);
         if (!(parsed instanceof Definition definition)) {
-            var invalid = (Parsed.Invalid) parsed;
+            var invalid = (ParseResult.Invalid) parsed;
             assertFalse(invalid.what().isBlank());
             assertTrue(invalid.line() <= text.lines().count() + 1);
             return false;

@@ -15,7 +15,8 @@ class DefinitionTest {
     }
 
     private static int invalidLine(String text) {
-        return assertInstanceOf(Parsed.Invalid.class, Definition.parse(Kind.of(text), text)).line();
+        return assertInstanceOf(ParseResult.Invalid.class, Definition.parse(Kind.of(text), text))
+                .line();
     }
 
     @Test

@@ -33,7 +33,7 @@ class ConfigurationDifferenceTest {
     @Test
     void whatHasComeOrGoneIsNamed() {
         Element before = Documents.settled();
-        Element moved = Migration.begin(before, "web", XEN1, NOW);
+        Element moved = MigrationRule.begin(before, "web", XEN1, NOW);
         assertEquals(
                 List.of("rsc_location cli-prefer-web added (rsc=web)"),
                 ConfigurationDifference.between(before, moved));

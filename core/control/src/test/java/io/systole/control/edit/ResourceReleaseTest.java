@@ -21,13 +21,14 @@ class ResourceReleaseTest {
     })
     void theOptionHasTheNameThatCountsInThisRelease(String release, String set, String used) {
         Element before =
-                CibDocument.withOption(
-                        CibDocument.withOption(Documents.settled(), "dc-version", release),
+                CibValues.withOption(
+                        CibValues.withOption(Documents.settled(), "dc-version", release),
                         set,
                         "yes");
         Element begun = ResourceRelease.begin(before, "web");
-        assertEquals(Optional.of("false"), CibDocument.option(begun, used));
+        assertEquals(Optional.of("false"), CibValues.option(begun, used));
         assertTrue(
-                CibDocument.isSame(References.removed(before, "web"), ResourceRelease.end(begun)));
+                CibValues.isSame(
+                        ReferenceRemover.removed(before, "web"), ResourceRelease.end(begun)));
     }
 }

@@ -34,7 +34,7 @@ class WhatHappenedTest {
     private static final NodeName XEN2 = new NodeName("xen2");
 
     private final Map<String, String> operations = new TreeMap<>();
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<JournalEntry> entries = new ArrayList<>();
     private String xen1 = ONLINE;
     private int second;
 
@@ -91,7 +91,7 @@ class WhatHappenedTest {
                 ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
                         .root();
         entries.add(
-                new Entry(
+                new JournalEntry(
                         NOON.plusSeconds(second++),
                         new CibUpdate(
                                 LossDelay.notedIn(document, Duration.ofSeconds(8)),

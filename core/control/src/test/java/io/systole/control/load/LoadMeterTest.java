@@ -78,7 +78,7 @@ class LoadMeterTest {
         var empty = LoadReport.parse(XEN2, "0 30 16.00 65536 0.00 0").orElseThrow();
         assertEquals(
                 List.of(new HostLoad(XEN1, 0, 2), new HostLoad(XEN2, 50, 6)),
-                Loads.of(List.of(run(8, 5), empty), Map.of("db", XEN2)).loads());
+                ClusterLoad.of(List.of(run(8, 5), empty), Map.of("db", XEN2)).loads());
     }
 
     @Test

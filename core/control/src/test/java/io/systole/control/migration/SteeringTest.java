@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SteeringTest {
     private static final long RATE = 100_000_000;
 
-    private Steering steering = new Steering(Duration.ofSeconds(1));
+    private ConvergenceController steering = new ConvergenceController(Duration.ofSeconds(1));
     private final List<Long> allowed = new ArrayList<>();
     private Instant now = Instant.EPOCH;
     private long sent;
@@ -139,7 +139,7 @@ class SteeringTest {
 
     @Test
     void aLimitBelowTheDefaultOfQemuAppliesAtOnce() {
-        steering = new Steering(Duration.ofMillis(100));
+        steering = new ConvergenceController(Duration.ofMillis(100));
         givesUp(RATE, RATE, 300);
         assertEquals(List.of(100L), allowed);
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Documents;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.plan.PlanReport.PlannedStep;
 import io.systole.control.request.ChangePlan.Verdict;
@@ -25,20 +25,18 @@ class PlanReportTest {
     private static final NodeName XEN2 = new NodeName("xen2");
     private static final Instant NOW = Instant.parse("2026-01-05T09:00:00Z");
 
-    private static PlanReport plan(Element document, Policy policy, Supposition what) {
+    private static PlanReport plan(Element document, Policy policy, WhatIf what) {
         return PlanReport.of(new Snapshot(document, NOW, _ -> policy), what);
     }
 
     private static PlanReport plan(Element document, Request request) {
-        return plan(document, Policy.CONTINUITY, Supposition.of(request));
+        return plan(document, Policy.CONTINUITY, WhatIf.of(request));
     }
 
     private static PlanReport drainWithFailure(Policy policy) {
         var drain = new Request.DrainHosts(List.of(XEN1), Optional.empty());
         return plan(
-                Documents.settled(),
-                policy,
-                new Supposition(List.of(drain), List.of(), List.of("web")));
+                Documents.settled(), policy, new WhatIf(List.of(drain), List.of(), List.of("web")));
     }
 
     @Test
@@ -80,7 +78,7 @@ class PlanReportTest {
     @Test
     void aMigrationThatWouldBeUndoneAtOnceIsNotPlanned() {
         Element atHome =
-                CibDocument.changingSection(
+                CibValues.changingSection(
                         Documents.settled(),
                         "constraints",
                         rules ->

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Documents;
-import io.systole.control.checkup.Checkup;
-import io.systole.control.checkup.Examined;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.diagnosis.ClusterDiagnosis;
+import io.systole.control.diagnosis.DiagnosisContext;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.view.ClusterView;
@@ -59,8 +59,8 @@ class SchedulerNoticeTest {
         assertTrue(status.protection().sentence().contains(words), status.protection().sentence());
         assertEquals(inForce, status.policy());
         var findings =
-                Checkup.of(
-                        new Examined(
+                ClusterDiagnosis.of(
+                        new DiagnosisContext(
                                 snapshot,
                                 status,
                                 List.of(),
@@ -80,7 +80,7 @@ class SchedulerNoticeTest {
     void whilePacemakersSchedulerDecidesNothingIsReportedAsHeld() {
         var xen1 = new NodeName("xen1");
         Element fixed =
-                CibDocument.changingSection(
+                CibValues.changingSection(
                         notedOnFirstHost("failing", "1"),
                         "constraints",
                         list ->

@@ -4,23 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.control.Documents;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
-import io.systole.control.edit.Migration;
+import io.systole.control.edit.MigrationRule;
+import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
-import io.systole.control.edit.Wish;
 import io.systole.control.plan.PlanReport;
 import io.systole.control.plan.PlanReport.Manner;
-import io.systole.control.plan.Supposition;
+import io.systole.control.plan.WhatIf;
 import io.systole.control.request.ChangePlan.Verdict;
 import io.systole.control.text.Display;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
-import io.systole.control.workflow.FollowUp;
+import io.systole.control.workflow.PendingChanges;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Duration;
@@ -53,8 +53,7 @@ class ResourceRequestsTest {
     void whatIsStoppedStaysStoppedUntilItIsStarted() {
         Element stopped = after(new StopResource("web"), Documents.settled());
         assertTrue(TargetRole.isStopped(stopped, "web"));
-        assertTrue(
-                CibDocument.isSame(Documents.settled(), after(new StartResource("web"), stopped)));
+        assertTrue(CibValues.isSame(Documents.settled(), after(new StartResource("web"), stopped)));
     }
 
     @Test
@@ -91,12 +90,12 @@ class ResourceRequestsTest {
     @Test
     void aRestartedResourceStartsAgainWhenItIsDownAndNothingIsLeftOfTheRequest() {
         Element stopping = after(new RestartResource("web"), Documents.settled());
-        assertTrue(FollowUp.isAwaited(stopping));
-        assertEquals(Optional.empty(), FollowUp.due(view(stopping, NOW)), "it still runs");
+        assertTrue(PendingChanges.isAwaited(stopping));
+        assertEquals(Optional.empty(), PendingChanges.due(view(stopping, NOW)), "it still runs");
         Element down = cluster(stopping).afterTransition().document();
         assertTrue(
-                CibDocument.isSame(
-                        Documents.settled(), FollowUp.due(view(down, NOW)).orElseThrow()));
+                CibValues.isSame(
+                        Documents.settled(), PendingChanges.due(view(down, NOW)).orElseThrow()));
     }
 
     @Test
@@ -111,8 +110,7 @@ class ResourceRequestsTest {
     @Test
     void thePlanOfARestartReportsWhereTheResourceStartsAgainAndHowLongItIsDown() {
         var plan =
-                PlanReport.of(
-                        cluster(Documents.settled()), Supposition.of(new RestartResource("web")));
+                PlanReport.of(cluster(Documents.settled()), WhatIf.of(new RestartResource("web")));
         assertEquals(
                 List.of(Manner.STOP, Manner.START),
                 plan.steps().stream().map(PlanReport.PlannedStep::how).toList());
@@ -138,19 +136,18 @@ class ResourceRequestsTest {
     void aPinnedResourceGoesToItsHostAndCanBeReleased() {
         Element pinned = after(new PinResource("web", XEN2, Optional.empty()), Documents.settled());
         assertEquals(
-                List.of(new Wish(Wish.Kind.PIN, XEN2, Optional.empty())),
-                Wish.of(pinned, "web", NOW));
+                List.of(new PlacementPin(PlacementPin.Kind.PIN, XEN2, Optional.empty())),
+                PlacementPin.of(pinned, "web", NOW));
         assertEquals(1, cluster(pinned).schedule().impact().live().size());
-        assertTrue(
-                CibDocument.isSame(Documents.settled(), after(new UnpinResource("web"), pinned)));
+        assertTrue(CibValues.isSame(Documents.settled(), after(new UnpinResource("web"), pinned)));
     }
 
     @Test
     void aWishEndsWhenItsTimeHasCome() {
         Instant end = NOW.plus(Duration.ofHours(1));
         Element pinned = after(new PinResource("web", XEN2, Optional.of(end)), Documents.settled());
-        assertEquals(Optional.of(end), Wish.of(pinned, "web", NOW).getFirst().until());
-        assertEquals(List.of(), Wish.of(pinned, "web", end));
+        assertEquals(Optional.of(end), PlacementPin.of(pinned, "web", NOW).getFirst().until());
+        assertEquals(List.of(), PlacementPin.of(pinned, "web", end));
         assertEquals(
                 Optional.empty(), view(pinned, NOW).nextTry(), "the end of a wish is no retry");
     }
@@ -160,20 +157,20 @@ class ResourceRequestsTest {
         Element avoided =
                 after(new AvoidResource("web", XEN2, Optional.empty()), Documents.settled());
         Element pinned = after(new PinResource("web", XEN2, Optional.empty()), avoided);
-        assertEquals(1, Wish.of(pinned, "web", NOW).size());
+        assertEquals(1, PlacementPin.of(pinned, "web", NOW).size());
         Element both = after(new AvoidResource("web", XEN1, Optional.empty()), pinned);
         assertEquals(
-                List.of(Wish.Kind.PIN, Wish.Kind.AVOID),
-                Wish.of(both, "web", NOW).stream().map(Wish::kind).toList());
+                List.of(PlacementPin.Kind.PIN, PlacementPin.Kind.AVOID),
+                PlacementPin.of(both, "web", NOW).stream().map(PlacementPin::kind).toList());
     }
 
     @Test
     void aDrainDoesNotRemoveAPin() {
         Element pinned = after(new PinResource("web", XEN1, Optional.empty()), Documents.settled());
         Element drained = Drain.begin(pinned, XEN1, NOW);
-        Element moved = Migration.begin(drained, "web", XEN2, NOW);
-        assertEquals(Wish.of(pinned, "web", NOW), Wish.of(moved, "web", NOW));
-        assertFalse(Migration.isUnderWay(moved, "web"));
+        Element moved = MigrationRule.begin(drained, "web", XEN2, NOW);
+        assertEquals(PlacementPin.of(pinned, "web", NOW), PlacementPin.of(moved, "web", NOW));
+        assertFalse(MigrationRule.isUnderWay(moved, "web"));
     }
 
     // ---- Reasons.
@@ -187,6 +184,6 @@ class ResourceRequestsTest {
         assertEquals(Optional.of("new disk"), ResourceSettings.reason(stopped, "web"));
         Element started = after(new StartResource("web"), stopped);
         assertEquals(Optional.empty(), ResourceSettings.reason(started, "web"));
-        assertTrue(Edit.same(Documents.settled(), started));
+        assertTrue(TreeEdit.same(Documents.settled(), started));
     }
 }

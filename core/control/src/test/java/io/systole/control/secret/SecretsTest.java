@@ -3,8 +3,8 @@ package io.systole.control.secret;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.secret.Secrets;
 import java.util.List;
 import java.util.Optional;
@@ -70,13 +70,12 @@ class SecretsTest {
     void aMaskWithinAValueComesBackOnlyIfTheRestIsUnchanged() {
         Element present = mount("password=x,ro");
         var same =
-                (MaskedDocument.Unmasked.Whole)
-                        MaskedDocument.unmasked(
+                (CibMasking.Unmasked.Whole)
+                        CibMasking.unmasked(
                                 mount("password=******,ro"), present, _ -> Optional.empty());
-        assertTrue(Edit.same(present, same.document()));
+        assertTrue(TreeEdit.same(present, same.document()));
         assertEquals(
-                new MaskedDocument.Unmasked.Unknown(List.of("a")),
-                MaskedDocument.unmasked(
-                        mount("password=******,rw"), present, _ -> Optional.empty()));
+                new CibMasking.Unmasked.Unknown(List.of("a")),
+                CibMasking.unmasked(mount("password=******,rw"), present, _ -> Optional.empty()));
     }
 }

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Documents;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
-import io.systole.control.edit.Migration;
+import io.systole.control.edit.MigrationRule;
+import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceSettings;
-import io.systole.control.edit.Wish;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.FenceAction;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.PastFencing;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Request;
@@ -41,7 +41,7 @@ class WhyReportTest {
     }
 
     private static Element with(Element constraint) {
-        return CibDocument.changingSection(
+        return CibValues.changingSection(
                 Documents.settled(), "constraints", rules -> rules.adding(constraint));
     }
 
@@ -84,12 +84,12 @@ class WhyReportTest {
                 why(Drain.end(left, XEN1, NOW)).because());
         assertEquals(
                 List.of("web was asked to move to xen2"),
-                why(Migration.begin(Documents.settled(), "web", XEN2, NOW)).because());
+                why(MigrationRule.begin(Documents.settled(), "web", XEN2, NOW)).because());
     }
 
     @Test
     void aWishIsNamedWithTheWayToEndIt() {
-        var pin = new Wish(Wish.Kind.PIN, XEN1, Optional.of(NOW.plusSeconds(3600)));
+        var pin = new PlacementPin(PlacementPin.Kind.PIN, XEN1, Optional.of(NOW.plusSeconds(3600)));
         Element pinned =
                 ResourceSettings.because(pin.in(Documents.settled(), "web"), "web", "usb dongle");
         String reported = "web is pinned to xen1 until 2026-01-05T10:00:00Z (usb dongle)";
@@ -110,7 +110,9 @@ class WhyReportTest {
     @Test
     void aMigrationIsAdvisedRatherThanALastingConstraint() {
         assertEquals(List.of(), why(Documents.settled()).advice());
-        String text = WhyText.render(Reasons.whyNot(cluster(Documents.settled()), "web", XEN2));
+        String text =
+                WhyText.render(
+                        PlacementExplainer.whyNot(cluster(Documents.settled()), "web", XEN2));
         assertHas("To run it on xen2: migrate web to xen2", text);
         assertHas("systole migrate web xen2", text);
     }
@@ -118,8 +120,8 @@ class WhyReportTest {
     @Test
     void aFailedFencingIsReportedFirst() {
         Element fenced =
-                CibDocument.changingSection(
-                        CibDocument.withOption(Documents.settled(), "stonith-enabled", "true"),
+                CibValues.changingSection(
+                        CibValues.withOption(Documents.settled(), "stonith-enabled", "true"),
                         "resources",
                         it ->
                                 it.adding(
@@ -138,7 +140,7 @@ class WhyReportTest {
                                 NOW,
                                 _ -> Policy.CONTINUITY,
                                 new DaemonReports(
-                                        Optional.empty(), List.of(failed), HostChecks.NONE))
+                                        Optional.empty(), List.of(failed), HostPrechecks.NONE))
                         .withLost(List.of(XEN1));
         var why = WhyReport.of(lost, "web").getFirst();
         assertTrue(

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.control.Documents;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
-import io.systole.control.edit.Migration;
+import io.systole.control.edit.MigrationRule;
 import io.systole.control.edit.TemporaryRule;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEvents;
@@ -56,7 +56,9 @@ class OperatorRequestsTest {
     void afterADrainOnlyResourcesThatHaveLeftAreMovedBack() {
         Element ended = Drain.end(Drain.begin(Documents.settled(), XEN1, NOW), XEN1, NOW);
         assertEquals(List.of(), TemporaryRule.resources(ended), "web has not left");
-        assertEquals(Optional.empty(), FollowUp.due(view(FollowUp.due(view(ended)).orElseThrow())));
+        assertEquals(
+                Optional.empty(),
+                PendingChanges.due(view(PendingChanges.due(view(ended)).orElseThrow())));
     }
 
     @Test
@@ -75,7 +77,7 @@ class OperatorRequestsTest {
     @Test
     void aResourceThatMayNotMoveBlocksADrain() {
         Element document =
-                CibDocument.changingSection(
+                CibValues.changingSection(
                         Documents.settled(),
                         "constraints",
                         rules ->
@@ -97,17 +99,17 @@ class OperatorRequestsTest {
 
     @Test
     void aTemporaryRuleIsRemovedWhenTheResourceHasArrived() {
-        Element moved = Migration.begin(Documents.settled(), "web", XEN1, NOW);
-        assertTrue(Migration.isUnderWay(moved, "web"));
-        Element tidy = FollowUp.due(view(moved)).orElseThrow();
-        assertTrue(CibDocument.isSame(Documents.settled(), tidy));
+        Element moved = MigrationRule.begin(Documents.settled(), "web", XEN1, NOW);
+        assertTrue(MigrationRule.isUnderWay(moved, "web"));
+        Element tidy = PendingChanges.due(view(moved)).orElseThrow();
+        assertTrue(CibValues.isSame(Documents.settled(), tidy));
     }
 
     @Test
     void aRuleThatAnAdministratorMadeWithPacemakersToolIsLeftAlone() {
-        Element ours = Migration.begin(Documents.settled(), "web", XEN1, NOW);
+        Element ours = MigrationRule.begin(Documents.settled(), "web", XEN1, NOW);
         Element theirs =
-                CibDocument.changingSection(
+                CibValues.changingSection(
                         ours,
                         "constraints",
                         list ->
@@ -117,34 +119,34 @@ class OperatorRequestsTest {
                                                 location.changingChild(
                                                         "rule",
                                                         rule -> rule.with("score", "INFINITY"))));
-        assertFalse(FollowUp.isAwaited(theirs));
-        assertEquals(Optional.empty(), FollowUp.due(view(theirs)));
+        assertFalse(PendingChanges.isAwaited(theirs));
+        assertEquals(Optional.empty(), PendingChanges.due(view(theirs)));
     }
 
     @Test
     void aRequestIsAwaitedUntilNothingOfItIsLeft() {
         Element document = Documents.settled();
-        assertFalse(FollowUp.isAwaited(document));
-        assertTrue(FollowUp.isAwaited(Migration.begin(document, "web", XEN1, NOW)));
-        assertTrue(FollowUp.isAwaited(MaintenanceRun.begin(document, List.of(XEN1))));
+        assertFalse(PendingChanges.isAwaited(document));
+        assertTrue(PendingChanges.isAwaited(MigrationRule.begin(document, "web", XEN1, NOW)));
+        assertTrue(PendingChanges.isAwaited(MaintenanceRun.begin(document, List.of(XEN1))));
         Element drained = Drain.begin(document, XEN1, NOW);
-        assertFalse(FollowUp.isAwaited(drained), "a drained host stays so");
-        assertTrue(FollowUp.isAwaited(Drain.end(drained, XEN1, NOW)));
+        assertFalse(PendingChanges.isAwaited(drained), "a drained host stays so");
+        assertTrue(PendingChanges.isAwaited(Drain.end(drained, XEN1, NOW)));
     }
 
     @Test
     void nothingIsDueWhileTheStateOfTheHostsIsUnknown() {
         Element run = MaintenanceRun.begin(Documents.settled(), List.of(XEN1));
-        Element unknown = CibDocument.withStatus(run, Element.of("status"));
-        assertEquals(Optional.empty(), FollowUp.due(view(unknown)));
+        Element unknown = CibValues.withStatus(run, Element.of("status"));
+        assertEquals(Optional.empty(), PendingChanges.due(view(unknown)));
     }
 
     @Test
     void aMaintenanceRunTakesItsHostsInTheOrderGivenAndCanBePausedAndAborted() {
         Element run = MaintenanceRun.begin(Documents.settled(), List.of(XEN2, XEN1));
         assertEquals(List.of(XEN2, XEN1), List.copyOf(MaintenanceRun.of(run).keySet()));
-        assertEquals(Optional.empty(), FollowUp.due(view(MaintenanceRun.paused(run))));
-        Element begun = FollowUp.due(view(run)).orElseThrow();
+        assertEquals(Optional.empty(), PendingChanges.due(view(MaintenanceRun.paused(run))));
+        Element begun = PendingChanges.due(view(run)).orElseThrow();
         assertEquals(Optional.of(XEN2), MaintenanceRun.current(begun));
         assertTrue(Drain.isOn(begun, XEN2));
         Element aborted = MaintenanceRun.aborted(begun);

@@ -13,10 +13,10 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Requires;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.NodeOrder;
 import io.systole.scheduler.placement.NodeScores;
-import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.placement.ResourcePlacement;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.placement.ScoreLine;
@@ -169,7 +169,7 @@ final class AssignmentBuilder implements PromotionBuilder {
 
     /// Fixes a held resource on its node and in its role before anything else is placed, so that colocated resources
     /// follow it and its capacity is taken.
-    void hold(Pin hold) {
+    void hold(FixedPlacement hold) {
         Primitive resource = hold.resource();
         leaveOn(hold.node(), resource);
         Role role = situation.of(resource).role();

@@ -3,7 +3,7 @@ package io.systole.scheduler.assignment;
 import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Score;
-import io.systole.scheduler.capacity.CapacityCheck;
+import io.systole.scheduler.capacity.CapacityFilter;
 import io.systole.scheduler.colocation.ColocatedSet;
 import io.systole.scheduler.colocation.ColocationScores;
 import io.systole.scheduler.colocation.PreferencePropagation.IfNoNodeLeft;
@@ -128,7 +128,7 @@ final class PrimitiveAssigner {
     }
 
     private void choose(Primitive primitive, Optional<Node> wanted, AssignmentMode mode) {
-        CapacityCheck capacity = checkCapacity(primitive);
+        CapacityFilter capacity = checkCapacity(primitive);
         for (Node node : capacity.tooSmall())
             builder.scores(primitive).ban(node, Cause.CAPACITY, "");
         if (!builder.isUnassigned(primitive)) return;
@@ -186,10 +186,10 @@ final class PrimitiveAssigner {
                 && builder.of(activity.active().getFirst()).isClean();
     }
 
-    private CapacityCheck checkCapacity(Primitive primitive) {
+    private CapacityFilter checkCapacity(Primitive primitive) {
         if (context.inventory.options().placement() == PlacementStrategy.DEFAULT)
-            return CapacityCheck.NO_LIMIT;
-        return CapacityCheck.of(
+            return CapacityFilter.NO_LIMIT;
+        return CapacityFilter.of(
                 primitive,
                 builder.need(primitive),
                 needOfAll(primitive),
@@ -200,7 +200,7 @@ final class PrimitiveAssigner {
 
     private Utilization needOfAll(Primitive primitive) {
         var together = ColocatedSet.of(primitive, context.partners, builder);
-        return CapacityCheck.need(together, builder::need, builder);
+        return CapacityFilter.need(together, builder::need, builder);
     }
 
     private boolean isAcceptable(Primitive primitive, Node node) {

@@ -68,7 +68,7 @@ public final class Constraints {
                                 orderings.addAll(SeparationOrders.of(colocation));
                         });
 
-        HealthReader.read(inventory, locations::add);
+        NodeHealthReader.read(inventory, locations::add);
         for (ConstraintDefinition definition : inventory.cib().configuration().constraints()) {
             if (definition.id().isEmpty()) continue;
             switch (definition) {

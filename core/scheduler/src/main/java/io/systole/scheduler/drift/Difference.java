@@ -4,7 +4,7 @@ import io.systole.model.Interval;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.ChangeDoubt;
+import io.systole.scheduler.migrationhistory.InconclusiveChange;
 import java.util.Optional;
 
 /// A difference between what runs and what is configured, in terms of what must be done about it.
@@ -33,9 +33,9 @@ public sealed interface Difference {
     record Replaced(Primitive resource, Node node) implements Difference {}
 
     /// The check has not found it, but the agent may not have looked: it is not restarted, and can't migrate.
-    record Doubted(Primitive resource, Node node, ChangeDoubt doubt) implements Difference {}
+    record Doubted(Primitive resource, Node node, InconclusiveChange doubt) implements Difference {}
 
-    /// The monitor that a [ChangeDoubt] has started is no longer needed, and its only record is a failure.
+    /// The monitor that a [InconclusiveChange] has started is no longer needed, and its only record is a failure.
     record FailedConfirmation(Cancel cancel) implements Difference {
         @Override
         public Primitive resource() {

@@ -10,7 +10,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.BundleAddress;
-import io.systole.scheduler.situation.DeferredFailureCheck;
+import io.systole.scheduler.situation.DeferredFailure;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ final class DriftSearch {
     }
 
     void run() {
-        for (DeferredFailureCheck check : situation.deferredChecks()) {
+        for (DeferredFailure check : situation.deferredChecks()) {
             open.add(
                     new DeferredComparison.OfFailure(
                             check.connection(), check.node(), check.lastFailure()));

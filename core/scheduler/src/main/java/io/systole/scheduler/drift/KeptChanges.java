@@ -9,8 +9,8 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.ChangeCheck;
-import io.systole.scheduler.migrationhistory.ChangeDoubt;
+import io.systole.scheduler.migrationhistory.ChangeMonitor;
+import io.systole.scheduler.migrationhistory.InconclusiveChange;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Puts a [ChangeCheck] in the place of the restart after a change of parameters, and reads its answer.
+/// Puts a [ChangeMonitor] in the place of the restart after a change of parameters, and reads its answer.
 public final class KeptChanges {
     private static final int MOST_QUESTIONS = 3;
 
@@ -56,8 +56,8 @@ public final class KeptChanges {
             return found;
         }
         HistoryEntry answer = entries.get(asked);
-        int question = ChangeCheck.question(answer);
-        if (question == ChangeCheck.REMINDER || ChangeCheck.confirms(answer)) {
+        int question = ChangeMonitor.question(answer);
+        if (question == ChangeMonitor.REMINDER || ChangeMonitor.confirms(answer)) {
             found.addAll(endOfConfirmation(resource, history));
             return found;
         }
@@ -71,7 +71,7 @@ public final class KeptChanges {
                         .doubt()
                         .filter(_ -> !situation.of(resource).failed())
                         .map(doubt ->
-                                doubt.stage() == ChangeDoubt.Stage.WITHDRAWN
+                                doubt.stage() == InconclusiveChange.Stage.WITHDRAWN
                                         ? ask(resource, node, question + 1)
                                         : new Difference.Doubted(resource, node, doubt))
                         .orElseGet(() -> new Difference.Replaced(resource, node)));
@@ -80,7 +80,7 @@ public final class KeptChanges {
     /// The stop has ended that monitor, but its "not running" would stay in `crm_mon`.
     private boolean hasOnlyFailedConfirmation(Primitive resource, OperationHistory history) {
         return history.record().entries().stream()
-                        .anyMatch(it -> it.isLastFailure() && ChangeDoubt.isConfirmation(it))
+                        .anyMatch(it -> it.isLastFailure() && InconclusiveChange.isConfirmation(it))
                 && situation.ownFailCount(resource, history.node()) == 0;
     }
 
@@ -89,7 +89,9 @@ public final class KeptChanges {
             Primitive resource, OperationHistory history) {
         String reason = "the changed parameters are accepted";
         var entries =
-                history.record().entries().stream().filter(ChangeDoubt::isConfirmation).toList();
+                history.record().entries().stream()
+                        .filter(InconclusiveChange::isConfirmation)
+                        .toList();
         boolean hasOnlyFailed = entries.stream().allMatch(HistoryEntry::isLastFailure);
         var steps = new ArrayList<Difference>(0);
         for (HistoryEntry entry : HistoryOrder.sorted(entries).reversed()) {
@@ -112,7 +114,7 @@ public final class KeptChanges {
     }
 
     private static boolean isAnswer(HistoryEntry entry) {
-        return ChangeCheck.isResult(entry) || ChangeCheck.confirms(entry);
+        return ChangeMonitor.isResult(entry) || ChangeMonitor.confirms(entry);
     }
 
     /// A recurring monitor keeps its place in the history, so one that is older than the check would fail unnoticed.
@@ -133,7 +135,7 @@ public final class KeptChanges {
     boolean mayKeep(Primitive resource) {
         var activity = situation.of(resource);
         return situation.inventory().policy().has(Behavior.KEEP_AFTER_CHANGE)
-                && ChangeCheck.isWantedFor(resource)
+                && ChangeMonitor.isWantedFor(resource)
                 && activity.active().stream()
                         .allMatch(node -> isCheckHarmless(situation, resource, node))
                 && activity.managed()

@@ -13,14 +13,14 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
-import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.plan.PlannedInput;
-import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.situation.UncertainVmFinder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -177,7 +177,7 @@ final class CauseSearch {
 
     /// Empty unless it is held.
     List<Cause> kept(Primitive primitive) {
-        Pin hold = assignment.holds().of(primitive).orElse(null);
+        FixedPlacement hold = assignment.holds().of(primitive).orElse(null);
         if (hold == null) return List.of();
         List<Cause> swap =
                 hold instanceof Hold it && it.reason() == HoldReason.Plain.DEADLOCK
@@ -198,7 +198,7 @@ final class CauseSearch {
                 .toList();
     }
 
-    private Cause kept(Pin hold, List<Cause> why) {
+    private Cause kept(FixedPlacement hold, List<Cause> why) {
         String name = hold.resource().plainName();
         return new Reason.Kept(
                         name,
@@ -211,7 +211,7 @@ final class CauseSearch {
                 .from(why);
     }
 
-    private List<Cause> held(Pin hold) {
+    private List<Cause> held(FixedPlacement hold) {
         if (hold instanceof DirectedMove(var winner, var node, DirectedMove.Spares _))
             return situation.runningOn(node).stream()
                     .filter(it -> decided.analysis.displacing(it).contains(winner))
@@ -270,7 +270,7 @@ final class CauseSearch {
         Outcome outcome = decided.outcome(primitive);
         var found = new ArrayList<>(own.of(primitive));
         boolean isSettled = !found.isEmpty() || decided.isLeftAlone(primitive);
-        if (Doubts.blockedMigration(situation, primitive).isEmpty())
+        if (UncertainVmFinder.blockedMigration(situation, primitive).isEmpty())
             found.addAll(own.problems(primitive));
         if (outcome.disturbed())
             for (Primitive inside : primitive.launched())

@@ -14,7 +14,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.ServiceWait;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.placement.Pin;
+import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.recovery.AwaitedServices;
@@ -85,7 +85,7 @@ final class DecidedPlan {
     }
 
     /// The last plan without this hold, which shows what it prevents. None for a hold that depends on no plan.
-    Optional<DecidedPlan> without(Pin hold) {
+    Optional<DecidedPlan> without(FixedPlacement hold) {
         return rounds.stream()
                 .takeWhile(round -> !round.assignment().holds().all().contains(hold))
                 .reduce((_, later) -> later)

@@ -3,15 +3,15 @@ package io.systole.scheduler.explain;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
-import io.systole.scheduler.alarm.Alarm;
+import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.drift.Drift.SecretChange;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.observe.UnconfirmedFailureState;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.placement.Assignment;
@@ -108,13 +108,13 @@ public final class Explanation {
     /// How the places of the resource, and of all that belongs to it, were chosen. Empty if there is no such resource.
     public List<NodeChoice> choices(String resource) {
 
-        var questions = new NodeQuestions(decided());
+        var questions = new NodeChoiceExplainer(decided());
         return primitives(resource).map(questions::choice).toList();
     }
 
     /// How every place was chosen.
     public List<NodeChoice> choices() {
-        var questions = new NodeQuestions(decided());
+        var questions = new NodeChoiceExplainer(decided());
         return situation.inventory().topLevel().stream()
                 .flatMap(it -> it.primitives().stream())
                 .map(questions::choice)
@@ -127,7 +127,7 @@ public final class Explanation {
         return situation
                 .inventory()
                 .node(node.value())
-                .flatMap(where -> new NodeQuestions(decided()).whyNot(resource, where));
+                .flatMap(where -> new NodeChoiceExplainer(decided()).whyNot(resource, where));
     }
 
     /// Because of what a step of the transition is taken, by the step's number; steps without a cause of their own are
@@ -166,9 +166,10 @@ public final class Explanation {
         else if (drift.needsCheck(primitive) && !decided().outcome(primitive).disturbed())
             causes.add(new Reason.ChangeKept(name, false).end());
         causes.addAll(new ApparentObstacles(decided()).of(primitive));
-        for (Alarm alarm : situation.alarms())
+        for (UnconfirmedFailure alarm : situation.alarms())
             if (alarm.resource() == primitive
-                    && AlarmState.of(alarm) instanceof AlarmState.Open open)
+                    && UnconfirmedFailureState.of(alarm)
+                            instanceof UnconfirmedFailureState.Open open)
                 causes.addFirst(
                         new Reason.AskedAgain(open.resource(), open.node(), open.words()).end());
         var activity = situation.of(primitive);

@@ -19,11 +19,11 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.situation.UncertainVmFinder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +53,7 @@ final class OwnCauses {
         String name = primitive.plainName();
         var activity = situation.of(primitive);
         String detail =
-                Doubts.of(situation, primitive)
+                UncertainVmFinder.of(situation, primitive)
                         .map(it -> it.fact() + ". " + it.advice())
                         .orElse("");
         if (activity.migration() instanceof MigrationState.Unseen unseen)
@@ -118,7 +118,7 @@ final class OwnCauses {
     }
 
     private Optional<Cause> blockedByMigration(Primitive primitive) {
-        return Doubts.blockedMigration(situation, primitive)
+        return UncertainVmFinder.blockedMigration(situation, primitive)
                 .map(it ->
                         new Reason.BlockedByMigration(
                                         primitive.plainName(), it.likely(), it.other())

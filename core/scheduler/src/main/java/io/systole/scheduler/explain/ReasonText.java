@@ -7,7 +7,7 @@ import io.systole.model.MemoryAttributes;
 import io.systole.model.NameList;
 import io.systole.model.Score;
 import io.systole.scheduler.migrationhistory.BlockedMigration;
-import io.systole.scheduler.observe.AlarmState;
+import io.systole.scheduler.observe.UnconfirmedFailureState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -108,7 +108,7 @@ final class ReasonText {
             case Reason.BlockedByMigration(var name, var node, var other) ->
                     name + " is blocked: " + new BlockedMigration(node, other).because();
             case Reason.AskedAgain(var name, var node, var detail) ->
-                    new AlarmState.Open(name, node, detail).describe();
+                    new UnconfirmedFailureState.Open(name, node, detail).describe();
             case Reason.Unhealthy it -> it.resource() + " is unhealthy: " + it.detail();
             case Reason.InDoubt(var name) ->
                     "%s is still being probed after a failed migration, an election or a join"

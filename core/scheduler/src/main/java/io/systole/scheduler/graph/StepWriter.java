@@ -7,7 +7,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.MigrationMeta;
 import io.systole.scheduler.plan.PlannedAction;
-import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import io.systole.transition.Step;
 import io.systole.transition.Step.Kind;
@@ -101,7 +101,7 @@ final class StepWriter {
 
     private OptionalLong shutdownLock(PlannedAction action) {
         if (action.resource().isEmpty() || action.node().isEmpty()) return OptionalLong.empty();
-        Activity.Lock lock = assignment.locks().get(action.resource().get());
+        ResourceActivity.Lock lock = assignment.locks().get(action.resource().get());
         if (lock == null || lock.node() != action.node().get()) return OptionalLong.empty();
         if (assignment.of(lock.node()).shuttingDown() && !action.is(Task.STOP))
             return OptionalLong.empty();

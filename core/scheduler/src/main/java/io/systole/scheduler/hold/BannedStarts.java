@@ -26,7 +26,7 @@ record BannedStarts(Situation situation) {
                 .toList();
     }
 
-    static Prevention extend(PlanReview review, Prevention found) {
+    static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var starts = new BannedStarts(review.situation());
         return found.withBans(starts.concerned().flatMap(vm -> starts.bans(vm, review)).toList());
     }

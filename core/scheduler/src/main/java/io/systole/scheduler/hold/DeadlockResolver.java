@@ -3,10 +3,10 @@ package io.systole.scheduler.hold;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.ArrivalConflicts;
 import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
-import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.plan.Deadlock;
 import io.systole.scheduler.plan.DeadlockDetector;
 import io.systole.scheduler.situation.Situation;
@@ -21,7 +21,7 @@ record DeadlockResolver(
         RunningResources running,
         Holds holds,
         TemporaryTargets temporaryTargets) {
-    static Prevention extend(PlanReview review, Prevention found) {
+    static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var targets = new TemporaryTargets(review, new AvailableNodes(review));
         var resolver =
                 new DeadlockResolver(review.situation(), review.running(), review.holds(), targets);
@@ -30,8 +30,8 @@ record DeadlockResolver(
 
     /// A resource that cannot move as planned moves to a temporary target, or stays. If several wait for one another,
     /// one of them is enough.
-    private List<Pin> resolve(ImpactAnalysis analysis) {
-        var wanted = new ArrayList<Pin>();
+    private List<FixedPlacement> resolve(ImpactAnalysis analysis) {
+        var wanted = new ArrayList<FixedPlacement>();
         for (Deadlock deadlock : DeadlockDetector.of(analysis.plan())) {
             switch (deadlock) {
                 case Deadlock.Loop(var members) -> moveOrHold(members).ifPresent(wanted::add);
@@ -62,7 +62,7 @@ record DeadlockResolver(
                 .noneMatch(node -> situation.of(node).shuttingDown());
     }
 
-    private Optional<? extends Pin> moveOrHold(List<Primitive> members) {
+    private Optional<? extends FixedPlacement> moveOrHold(List<Primitive> members) {
         var free = members.stream().filter(this::isFree).toList();
         // If waiting on a third node doesn't resolve the deadlock, one that was to wait stays.
         if (free.isEmpty())

@@ -13,8 +13,8 @@ import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Holds;
-import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,14 +49,14 @@ final class EvacuationBeforeRecovery {
         this.nodes = new AvailableNodes(review);
     }
 
-    static Prevention extend(PlanReview review, Prevention found) {
+    static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         return found.withPins(new EvacuationBeforeRecovery(review).moves());
     }
 
     /// A healthy instance may turn out to be held for another resource. A VM that left it would come back, and leave again.
     static Holds withoutNeedless(Holds holds, Situation situation) {
         var needless = new ArrayList<Primitive>();
-        for (Pin pin : holds.all())
+        for (FixedPlacement pin : holds.all())
             if (pin instanceof DirectedMove(var vm, _, DirectedMove.Avoids(var instance, _))
                     && !situation.of(instance).failed()
                     && holds.holdOf(instance).isPresent()) needless.add(vm);

@@ -3,7 +3,7 @@ package io.systole.scheduler.hold;
 /// One step in the review of a plan. [HoldPlanner] lists them in their order.
 interface HoldPhase {
     /// Returns what the earlier phases have found, and what this one adds.
-    Prevention extend(PlanReview review, Prevention found);
+    PlanRestrictions extend(PlanReview review, PlanRestrictions found);
 
     /// Skips the phase if the earlier ones have found something new, because that may still change what stays.
     static HoldPhase ifNothingIsNew(HoldPhase phase) {

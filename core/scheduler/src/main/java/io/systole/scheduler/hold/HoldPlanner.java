@@ -22,7 +22,7 @@ public final class HoldPlanner {
                     HoldPhase.ifNothingIsNew(DeadlockResolver::extend),
                     HoldPhase.ifNothingIsNew(BannedStarts::extend),
                     // What follows from the holds.
-                    HeldCompanions::extend,
+                    ColocatedHolds::extend,
                     PlacementBans::extend);
 
     private final Situation situation;
@@ -43,13 +43,13 @@ public final class HoldPlanner {
         var bans = new BannedStarts(situation).standing();
         return wanted.isEmpty() && bans.isEmpty()
                 ? Holds.NONE
-                : Holds.NONE.with(new HeldCompanions(running).addTo(wanted), bans);
+                : Holds.NONE.with(new ColocatedHolds(running).addTo(wanted), bans);
     }
 
     /// The present holds, and those that prevent this plan's interruptions without consent.
     public Holds extendHolds(ImpactAnalysis analysis) {
         var review = review(analysis);
-        var found = Prevention.NONE;
+        var found = PlanRestrictions.NONE;
         for (HoldPhase phase : PHASES) found = phase.extend(review, found);
         return EvacuationBeforeRecovery.withoutNeedless(
                 NodeShutdowns.withoutReleased(found.addedTo(review.holds())), situation);

@@ -6,5 +6,5 @@ import java.util.Optional;
 /// Prevents interruptions of one kind. [InterruptionRules] asks the rules one after another, until one applies.
 interface HoldRule {
     /// Empty if the interruption is of another kind.
-    Optional<Prevention> prevent(Interruption interruption);
+    Optional<PlanRestrictions> prevent(Interruption interruption);
 }

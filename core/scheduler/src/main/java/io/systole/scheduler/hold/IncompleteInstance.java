@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /// Refuses a target where a cloned group that the resource must run with lacks a member. For placement, the first
 /// member stands for all.
-record IncompleteInstance(Assignment assignment, Needs needs) implements TargetCheck {
+record IncompleteInstance(Assignment assignment, Needs needs) implements TargetRule {
     @Override
     public Optional<BanReason> refuses(Primitive resource, Node target) {
         return needs.of(resource).stream()

@@ -8,7 +8,7 @@ import java.util.List;
 final class InterruptionRules {
     private InterruptionRules() {}
 
-    static Prevention extend(PlanReview review, Prevention found) {
+    static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var rules = rules(review);
         var pins = new ArrayList<>(found.pins());
         var bans = new ArrayList<>(found.bans());
@@ -20,7 +20,7 @@ final class InterruptionRules {
                         pins.addAll(prevention.pins());
                         bans.addAll(prevention.bans());
                     });
-        return new Prevention(pins, bans);
+        return new PlanRestrictions(pins, bans);
     }
 
     /// In the order in which they are asked.

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Refuses a target where what the VM needs starts only after a fencing that waits for the VM's migration.
-record LateDependency(ImpactAnalysis analysis, Needs needs) implements TargetCheck {
+record LateDependency(ImpactAnalysis analysis, Needs needs) implements TargetRule {
     @Override
     public Optional<BanReason> refuses(Primitive vm, Node target) {
         return analysis.chosen(vm).stream()

@@ -57,7 +57,7 @@ final class NeededResources {
                             it -> actions.computeIfAbsent(it, _ -> new ArrayList<>()).add(action));
     }
 
-    static Prevention extend(PlanReview review, Prevention earlier) {
+    static PlanRestrictions extend(PlanReview review, PlanRestrictions earlier) {
         return earlier.withPins(new NeededResources(review).holds());
     }
 

@@ -4,7 +4,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.ChangeDoubt;
+import io.systole.scheduler.migrationhistory.InconclusiveChange;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.BanReason;
@@ -97,7 +97,7 @@ record NodeShutdowns(Situation situation) {
                             || activity.pending().isPresent()
                             || activity.change()
                                     .doubt()
-                                    .filter(ChangeDoubt::endsByItself)
+                                    .filter(InconclusiveChange::endsByItself)
                                     .isPresent()
                             || !activity.migrations().avoided().isEmpty();
             boolean lasts = state.isOutOfSight() || state instanceof MigrationState.GivenUp;

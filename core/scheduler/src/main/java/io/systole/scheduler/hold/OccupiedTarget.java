@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Refuses a target for an evacuation if room is made there only after the fencing, as by a clone with notifications.
-final class OccupiedTarget implements TargetCheck {
+final class OccupiedTarget implements TargetRule {
     private final Situation situation;
     private final List<Deadlock.Conflict> conflicts;
 

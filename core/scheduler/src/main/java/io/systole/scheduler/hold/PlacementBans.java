@@ -6,23 +6,23 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Holds;
-import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Finds nodes that other resources must avoid because of held ones.
 record PlacementBans(Situation situation, Assignment assignment, RunningResources running) {
-    static Prevention extend(PlanReview review, Prevention found) {
+    static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var bans = new PlacementBans(review.situation(), review.assignment(), review.running());
         return found.withBans(bans.of(found.addedTo(review.holds())));
     }
 
     private List<Holds.Ban> of(Holds holds) {
         var bans = new ArrayList<Holds.Ban>();
-        for (Pin hold : holds.all())
+        for (FixedPlacement hold : holds.all())
             for (Colocation colocation : running.colocations(hold.resource())) {
                 if (colocation.score().isMinusInfinity()) keepOff(colocation, hold, bans);
                 if (isStartedElsewhere(colocation, hold))
@@ -32,7 +32,7 @@ record PlacementBans(Situation situation, Assignment assignment, RunningResource
     }
 
     /// Resources that must not run with the held one, and would move to its node.
-    private void keepOff(Colocation colocation, Pin hold, List<Holds.Ban> bans) {
+    private void keepOff(Colocation colocation, FixedPlacement hold, List<Holds.Ban> bans) {
         for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
             if (end.includes(hold.resource())) continue;
             end.forEachPrimitive(other -> {
@@ -49,7 +49,7 @@ record PlacementBans(Situation situation, Assignment assignment, RunningResource
 
     /// The held resource must run with another, which is down and would start on another node, although it could start
     /// here.
-    private boolean isStartedElsewhere(Colocation colocation, Pin hold) {
+    private boolean isStartedElsewhere(Colocation colocation, FixedPlacement hold) {
         return colocation.score().isInfinity()
                 && hold instanceof Hold
                 && colocation.dependent() == hold.resource()
@@ -60,7 +60,7 @@ record PlacementBans(Situation situation, Assignment assignment, RunningResource
                 && !assignment.scores(primary).of(hold.node()).isNegative();
     }
 
-    private List<Holds.Ban> allBut(Node only, Primitive resource, Pin hold) {
+    private List<Holds.Ban> allBut(Node only, Primitive resource, FixedPlacement hold) {
         return situation.inventory().nodes().stream()
                 .filter(node -> node != only)
                 .map(node ->

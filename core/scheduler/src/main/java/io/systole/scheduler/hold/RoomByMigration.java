@@ -8,7 +8,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.DirectedMove;
-import io.systole.scheduler.placement.Pin;
+import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Utilization;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ import java.util.Optional;
 /// neither moves back.
 record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldRule {
     @Override
-    public Optional<Prevention> prevent(Interruption interruption) {
+    public Optional<PlanRestrictions> prevent(Interruption interruption) {
         Primitive resource = interruption.resource();
         boolean mustLeave =
                 interruption.hasNoPlace() && review.situation().of(interruption.from()).isDrained();
@@ -30,12 +30,12 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
             return Optional.empty();
         return Optional.of(makeRoom(resource))
                 .filter(it -> !it.isEmpty())
-                .map(it -> new Prevention(it, List.of()));
+                .map(it -> new PlanRestrictions(it, List.of()));
     }
 
     /// For those that are down, and lack nothing else. The highest priority comes first.
-    List<Pin> forStopped() {
-        var holds = new ArrayList<Pin>();
+    List<FixedPlacement> forStopped() {
+        var holds = new ArrayList<FixedPlacement>();
         if (review.situation().inventory().options().placement()
                 == ClusterOptions.PlacementStrategy.DEFAULT) return holds;
         for (Resource resource : review.assignment().topLevel())
@@ -57,7 +57,7 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
                 && firsts.stream().map(Primitive::baseId).allMatch(placed::contains);
     }
 
-    private List<Pin> makeRoom(Primitive resource) {
+    private List<FixedPlacement> makeRoom(Primitive resource) {
         if (!isFree(resource)) return List.of();
         var residents =
                 review.situation().inventory().nodes().stream()

@@ -8,8 +8,8 @@ import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Holds;
-import io.systole.scheduler.placement.Pin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public final class RoomCandidates {
                         .toList();
         if (crowdedOut.isEmpty()) return assignment.holds();
         var purpose = new DirectedMove.Spares(crowdedOut.getFirst(), true);
-        var pins = new ArrayList<Pin>();
+        var pins = new ArrayList<FixedPlacement>();
         for (Node node : situation.inventory().nodes())
             for (Primitive it : situation.runningOn(node))
                 if (review.running().canBeHeld(it)

@@ -12,7 +12,7 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
-import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +28,7 @@ record RunningResources(Situation situation, Constraints constraints) {
 
     /// It has not failed, runs on one node or migrates to another, and is managed.
     boolean isHealthy(Primitive resource) {
-        Activity activity = situation.of(resource);
+        ResourceActivity activity = situation.of(resource);
         boolean isSomewhere = activity.active().size() == 1 || activity.halfDone().isPresent();
         if (!isSomewhere || activity.failed() || isInContainer(resource)) return false;
         if (followsFailedMember(resource)) return false;

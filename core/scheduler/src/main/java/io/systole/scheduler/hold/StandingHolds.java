@@ -36,7 +36,7 @@ record StandingHolds(Situation situation, RunningResources running) {
                 holds.add(running.hold(primitive, reason));
             }
             if (activity.migrations().decidesNode() && migration.isWaiting())
-                holds.addAll(new HeldCompanions(running).queuedBehind(primitive, migration));
+                holds.addAll(new ColocatedHolds(running).queuedBehind(primitive, migration));
             if (isArriving(primitive))
                 holds.add(
                         running.hold(

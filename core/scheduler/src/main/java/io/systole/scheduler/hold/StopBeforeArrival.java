@@ -10,7 +10,7 @@ import java.util.Optional;
 /// would only lose track of it. The migration is finished, and the next plan deals with the dependency.
 record StopBeforeArrival(PlanReview review) implements HoldRule {
     @Override
-    public Optional<Prevention> prevent(Interruption interruption) {
+    public Optional<PlanRestrictions> prevent(Interruption interruption) {
         Primitive vm = interruption.resource();
         boolean applies =
                 review.situation().of(vm).halfDone().isPresent()
@@ -20,6 +20,6 @@ record StopBeforeArrival(PlanReview review) implements HoldRule {
         if (!applies) return Optional.empty();
         var reason = new HoldReason.Migration(review.situation().of(vm).migration());
         return Optional.of(
-                Prevention.by(review.running().hold(vm, Hold.Strength.KEEP_RUNNING, reason)));
+                PlanRestrictions.by(review.running().hold(vm, Hold.Strength.KEEP_RUNNING, reason)));
     }
 }

@@ -2,19 +2,19 @@ package io.systole.scheduler.hold;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.ChangeDoubt;
+import io.systole.scheduler.migrationhistory.InconclusiveChange;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
-import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.ResourceActivity;
 import java.util.Optional;
 
 /// Prevents that a resource is stopped because its node shuts down, while it can still leave live: after an unfinished
 /// migration, or after the pause that follows a failed one.
 record StopDuringShutdown(PlanReview review) implements HoldRule {
     @Override
-    public Optional<Prevention> prevent(Interruption interruption) {
+    public Optional<PlanRestrictions> prevent(Interruption interruption) {
         Primitive resource = interruption.resource();
         Node from = interruption.from();
         boolean isKept =
@@ -25,7 +25,7 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
                 .flatMap(strength ->
                         reasonToWait(review.situation().of(resource))
                                 .map(reason -> review.running().hold(resource, strength, reason)))
-                .map(Prevention::by);
+                .map(PlanRestrictions::by);
     }
 
     /// If holding it on its node was not enough because others are rearranged, the next hold also exempts it from orderings.
@@ -38,10 +38,10 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
     }
 
     /// An earlier migration must be completed first, its changed parameters are being checked, or all other nodes are avoided for a while after a failed one.
-    private static Optional<HoldReason> reasonToWait(Activity activity) {
+    private static Optional<HoldReason> reasonToWait(ResourceActivity activity) {
         if (activity.requiredNode().isPresent())
             return Optional.of(new HoldReason.Migration(activity.migration()));
-        if (activity.change().doubt().filter(ChangeDoubt::endsByItself).isPresent())
+        if (activity.change().doubt().filter(InconclusiveChange::endsByItself).isPresent())
             return Optional.of(HoldReason.Plain.CHANGE_IN_DOUBT);
         return activity.migrations().avoided().isEmpty()
                 ? Optional.empty()

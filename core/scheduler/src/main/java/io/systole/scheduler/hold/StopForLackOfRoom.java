@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /// Prevents that a resource is stopped because no node has room for it. It stays, and the reason names the node that lacks least.
 record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements HoldRule {
     @Override
-    public Optional<Prevention> prevent(Interruption interruption) {
+    public Optional<PlanRestrictions> prevent(Interruption interruption) {
         Primitive resource = interruption.resource();
         Node from = interruption.from();
         boolean applies =
@@ -29,7 +29,7 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
         if (!applies) return Optional.empty();
         return reason(resource, from)
                 .map(it ->
-                        Prevention.by(new Hold(resource, from, Strength.KEEP_NODE, it))
+                        PlanRestrictions.by(new Hold(resource, from, Strength.KEEP_NODE, it))
                                 .withPins(
                                         it == HoldReason.Plain.ROOM_TAKEN
                                                 ? neighbours(resource, from)

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// interrupted one.
 record StopWithoutConsent(PlanReview review) implements HoldRule {
     @Override
-    public Optional<Prevention> prevent(Interruption interruption) {
+    public Optional<PlanRestrictions> prevent(Interruption interruption) {
         if (interruption.justification() != Justification.UNASKED) return Optional.empty();
         boolean rootMoves =
                 switch (interruption.cause().kind()) {
@@ -28,9 +28,9 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
                         && review.running().canBeHeld(root)
                         && !isAnotherReplica(root, interruption.resource())
                         && review.holds().of(root).isEmpty();
-        if (!holdsRoot) return hold(interruption, rootMoves).map(Prevention::by);
+        if (!holdsRoot) return hold(interruption, rootMoves).map(PlanRestrictions::by);
         var reason = new HoldReason.Spares(interruption.resource());
-        return Optional.of(Prevention.by(review.running().hold(root, reason)));
+        return Optional.of(PlanRestrictions.by(review.running().hold(root, reason)));
     }
 
     /// If holding it on its node was not enough, the next hold also exempts it from orderings.

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// If the next plan then interrupts it, it is held, whatever `on-drain` or a shutdown allow.
 record UnfitTargets(PlanReview review) {
 
-    static Prevention extend(PlanReview review, Prevention found) {
+    static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var targets = new UnfitTargets(review);
         var bans = new ArrayList<Holds.Ban>();
         for (var resource : review.situation().inventory().all())

@@ -7,12 +7,12 @@ import io.systole.scheduler.plan.PlannedAction;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Bans each resource that starts or migrates from its target, if a [TargetCheck] refuses that.
+/// Bans each resource that starts or migrates from its target, if a [TargetRule] refuses that.
 final class UnreadyTargets {
     private UnreadyTargets() {}
 
-    static Prevention extend(PlanReview review, Prevention found) {
-        List<TargetCheck> checks =
+    static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
+        List<TargetRule> checks =
                 List.of(
                         new IncompleteInstance(review.assignment(), review.needs()),
                         new LateDependency(review.analysis(), review.needs()),
@@ -24,7 +24,7 @@ final class UnreadyTargets {
             var target = action.primitive().flatMap(review.assignment()::node);
             if (target.isEmpty()) continue;
             Primitive resource = action.primitive().orElseThrow();
-            for (TargetCheck check : checks)
+            for (TargetRule check : checks)
                 check.refuses(resource, target.get())
                         .ifPresent(
                                 reason -> bans.add(new Holds.Ban(resource, target.get(), reason)));

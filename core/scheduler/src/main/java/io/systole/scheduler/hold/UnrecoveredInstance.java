@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// Refuses a target where an instance that the resource is ordered after has failed, and can't be stopped for now. The next plan
 /// would stop the resource for that recovery.
-record UnrecoveredInstance(PlanReview review) implements TargetCheck {
+record UnrecoveredInstance(PlanReview review) implements TargetRule {
     @Override
     public Optional<BanReason> refuses(Primitive resource, Node target) {
         return review.needs().of(resource).stream()

@@ -10,7 +10,7 @@ import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.MoveKind.Hindrance;
-import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ public final class MigrationDecision {
     }
 
     public MoveKind of(Primitive resource, Drift drift) {
-        Activity activity = situation.of(resource);
+        ResourceActivity activity = situation.of(resource);
         Optional<Node> from = situation.currentNode(resource);
         Optional<Node> to = assignment.node(resource);
         boolean stays =
@@ -46,7 +46,7 @@ public final class MigrationDecision {
     /// An unfinished migration is resumed only to its original target, and only if the resource is active on no other
     /// node.
     private static MoveKind resume(
-            Activity activity, MigrationState.AwaitingArrival partial, Node from, Node to) {
+            ResourceActivity activity, MigrationState.AwaitingArrival partial, Node from, Node to) {
         boolean canResume =
                 activity.active().size() == 2 && from == partial.source() && to == partial.target();
         return canResume
@@ -55,7 +55,7 @@ public final class MigrationDecision {
     }
 
     private Optional<Hindrance> hindrance(
-            Primitive resource, Activity activity, Node from, Node to, Drift drift) {
+            Primitive resource, ResourceActivity activity, Node from, Node to, Drift drift) {
         if (!resource.isMigratable()) return Optional.of(Hindrance.NOT_CONFIGURED);
         if (!activity.migratable())
             return Optional.of(
@@ -75,7 +75,7 @@ public final class MigrationDecision {
     }
 
     /// Pacemaker plans a migration onto that copy.
-    private boolean keepsCopyOn(Node to, Primitive resource, Activity activity) {
+    private boolean keepsCopyOn(Node to, Primitive resource, ResourceActivity activity) {
         return situation.inventory().policy().has(Behavior.RESPECT_STRAY_GUESTS)
                 && resource.options().multipleActive() == MultipleActive.STOP_UNEXPECTED
                 && activity.active().contains(to)
@@ -88,7 +88,7 @@ public final class MigrationDecision {
     }
 
     /// A migration that is already under way to a node is finished before that node is evacuated and fenced.
-    private boolean isUnderWay(Activity activity, Node to) {
+    private boolean isUnderWay(ResourceActivity activity, Node to) {
         return assignment.of(to).isBeingEvacuated()
                 && activity.halfDone().filter(move -> move.target() == to).isPresent();
     }

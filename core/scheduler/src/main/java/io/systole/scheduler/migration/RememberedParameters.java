@@ -6,7 +6,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.drift.KeptChanges;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.ChangeCheck;
+import io.systole.scheduler.migrationhistory.ChangeMonitor;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
@@ -33,7 +33,7 @@ final class RememberedParameters {
         this.resource = resource;
         var activity = situation.of(resource);
         boolean applies =
-                (activity.change().isKept() || ChangeCheck.isWantedFor(resource))
+                (activity.change().isKept() || ChangeMonitor.isWantedFor(resource))
                         && activity.active().size() == 1
                         && !activity.failed()
                         && KeptChanges.isCheckHarmless(
@@ -58,8 +58,8 @@ final class RememberedParameters {
                 .limit(1)
                 .anyMatch(it ->
                         isOutdated(it, history.node())
-                                || (ChangeCheck.question(it) != ChangeCheck.REMINDER
-                                        && !ChangeCheck.confirms(it)));
+                                || (ChangeMonitor.question(it) != ChangeMonitor.REMINDER
+                                        && !ChangeMonitor.confirms(it)));
     }
 
     /// The nodes whose histories have former parameters. For such an arrival Pacemaker's scheduler would also restart it.
@@ -92,7 +92,8 @@ final class RememberedParameters {
                     && history.record().entries().stream()
                             .noneMatch(RememberedParameters::isSurprise)) continue;
             Action check =
-                    ChangeChecks.check(draft, situation, resource, node, ChangeCheck.REMINDER);
+                    ChangeMonitorPlanner.check(
+                            draft, situation, resource, node, ChangeMonitor.REMINDER);
             // A deletion aborts the transition.
             check.setPriority(Score.INFINITY.points());
             deletion.ifPresent(first -> draft.relate(first, check, OrderFlag.PLAIN));
@@ -107,7 +108,7 @@ final class RememberedParameters {
         return entry.isProbe()
                 && entry.isCompleted()
                 && !entry.isLastFailure()
-                && !ChangeCheck.isResult(entry)
+                && !ChangeMonitor.isResult(entry)
                 && entry.exitCode() != entry.expectedExitCode();
     }
 }

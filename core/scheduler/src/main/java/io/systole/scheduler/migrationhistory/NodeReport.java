@@ -59,7 +59,7 @@ final class NodeReport {
                 && !hasArrived()
                 && entries.stream()
                         .noneMatch(entry ->
-                                ArrivalCheck.isResult(entry)
+                                ArrivalMonitor.isResult(entry)
                                         && entry.isCompleted()
                                         && isLater(entry));
     }
@@ -79,7 +79,7 @@ final class NodeReport {
     /// Whether it has been monitored there since, or checked with changed parameters. Neither is done to a leftover copy.
     boolean hasServed() {
         return entries.stream()
-                .filter(it -> it.interval().isRecurring() || ChangeCheck.isResult(it))
+                .filter(it -> it.interval().isRecurring() || ChangeMonitor.isResult(it))
                 .anyMatch(this::isAnswer);
     }
 
@@ -134,9 +134,9 @@ final class NodeReport {
         if (entry.task().equals(Task.STOP))
             return entry.succeeded() ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
         // Whatever it answers, what was started with the former parameters still runs.
-        if (ChangeCheck.isResult(entry)) return ProbeAnswer.RUNS;
+        if (ChangeMonitor.isResult(entry)) return ProbeAnswer.RUNS;
         // A failed check has replaced the probe that found it, and describes only its service.
-        return ArrivalCheck.isResult(entry) && entry.exitCode() != ExitCode.NOT_RUNNING
+        return ArrivalMonitor.isResult(entry) && entry.exitCode() != ExitCode.NOT_RUNNING
                 ? ProbeAnswer.RUNS
                 : ofExitCode(entry);
     }

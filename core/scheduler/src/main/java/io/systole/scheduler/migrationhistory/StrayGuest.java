@@ -55,12 +55,12 @@ public record StrayGuest(
         return doubt().advice();
     }
 
-    public Doubt doubt() {
+    public UncertainVm doubt() {
         NodeName host = recorded.orElse(hosts.getFirst());
         String wayOut =
                 "; the cluster then takes it over without a restart. If it does not run there, stop systoled on %s"
                         .formatted(host);
-        return new Doubt(
+        return new UncertainVm(
                 resource,
                 host,
                 Stream.concat(hosts.stream(), recorded.stream())
@@ -71,8 +71,10 @@ public record StrayGuest(
                 isHidden && !runsTwice() ? remedy() + wayOut : remedy(),
                 remedy(),
                 runsTwice()
-                        ? Doubt.CleanUp.RESTARTS
-                        : isHidden ? Doubt.CleanUp.LEAVES_REPORT : Doubt.CleanUp.HARMLESS,
+                        ? UncertainVm.CleanUp.RESTARTS
+                        : isHidden
+                                ? UncertainVm.CleanUp.LEAVES_REPORT
+                                : UncertainVm.CleanUp.HARMLESS,
                 false);
     }
 }

@@ -5,7 +5,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationState;
-import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -53,7 +53,7 @@ public final class PostponedBoots {
         return postponed;
     }
 
-    private static boolean isUnsettled(Activity activity) {
+    private static boolean isUnsettled(ResourceActivity activity) {
         MigrationState state = activity.migration();
         return activity.managed()
                 && !activity.failed()

@@ -15,12 +15,12 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.Health;
+import io.systole.scheduler.migrationhistory.ServiceHealth;
 import io.systole.scheduler.migrationhistory.StrayGuest;
 import io.systole.scheduler.migrationhistory.UnfitHosts;
 import io.systole.scheduler.observe.ResourceObserver.Pending;
-import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.situation.UncertainVmFinder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -163,7 +163,7 @@ public final class Observation {
         return situation.inventory().all().stream()
                 .flatMap(it ->
                         it instanceof Primitive vm
-                                ? Doubts.stray(situation, vm).stream()
+                                ? UncertainVmFinder.stray(situation, vm).stream()
                                 : Stream.empty())
                 .sorted(Comparator.comparing(it -> !it.runsTwice()))
                 .toList();
@@ -195,7 +195,7 @@ public final class Observation {
     public Map<String, Optional<FailedCheck>> staleNotes() {
         var notes = new LinkedHashMap<String, Optional<FailedCheck>>();
         for (Resource resource : situation.inventory().all()) {
-            Health health = situation.of(resource).health();
+            ServiceHealth health = situation.of(resource).health();
             if (health.isNoteStale()) notes.put(resource.id(), health.failure());
         }
         return notes;
@@ -217,8 +217,8 @@ public final class Observation {
                         .anyMatch(op -> op.isEnabled() && op.interval().isRecurring());
     }
 
-    public List<AlarmState> alarms() {
-        return situation.alarms().stream().map(AlarmState::of).toList();
+    public List<UnconfirmedFailureState> alarms() {
+        return situation.alarms().stream().map(UnconfirmedFailureState::of).toList();
     }
 
     /// Attributes of the nodes that are online.

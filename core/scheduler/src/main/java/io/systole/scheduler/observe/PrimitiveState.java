@@ -11,14 +11,14 @@ import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.migrationhistory.BlockedMigration;
-import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.ServiceWait;
-import io.systole.scheduler.situation.Activity;
-import io.systole.scheduler.situation.Doubts;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.situation.FailedOperation;
+import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.situation.UncertainVmFinder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -52,7 +52,7 @@ public record PrimitiveState(
         List<NodeName> leftovers,
         Optional<Duration> migrationLimit,
         Optional<ServiceWait> serviceWait,
-        Optional<Doubt> doubt,
+        Optional<UncertainVm> doubt,
         Optional<BlockedMigration> blockedMigration,
         boolean probed,
         boolean keptAfterChange,
@@ -109,7 +109,7 @@ public record PrimitiveState(
 
     static PrimitiveState of(
             Primitive primitive, Situation situation, List<Node> online, List<Failure> failures) {
-        Activity activity = situation.of(primitive);
+        ResourceActivity activity = situation.of(primitive);
         return new PrimitiveState(
                 primitive.baseId(),
                 ResourceObserver.names(activity.active()),
@@ -122,8 +122,8 @@ public record PrimitiveState(
                 ResourceObserver.names(activity.migrations().leftovers()),
                 limit(primitive, situation),
                 activity.health().serviceWait(),
-                Doubts.of(situation, primitive),
-                Doubts.blockedMigration(situation, primitive),
+                UncertainVmFinder.of(situation, primitive),
+                UncertainVmFinder.blockedMigration(situation, primitive),
                 !online.isEmpty() && activity.knownOn().containsAll(online),
                 activity.change().isKept(),
                 activity.change().isMissed(),
@@ -133,7 +133,7 @@ public record PrimitiveState(
     }
 
     static Optional<Duration> limit(Primitive primitive, Situation situation) {
-        Activity activity = situation.of(primitive);
+        ResourceActivity activity = situation.of(primitive);
         if (!(activity.migration() instanceof MigrationState.Copying it)) return Optional.empty();
         var inventory = situation.inventory();
         var options =

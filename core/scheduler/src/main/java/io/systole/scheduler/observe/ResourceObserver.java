@@ -12,8 +12,8 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.FailedOperation;
+import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,8 +63,8 @@ final class ResourceObserver {
         var node =
                 situation
                         .currentNode(primitive)
-                        .or(() -> activity.pending().map(Activity.Pending::node))
-                        .or(() -> activity.lock().map(Activity.Lock::node));
+                        .or(() -> activity.pending().map(ResourceActivity.Pending::node))
+                        .or(() -> activity.lock().map(ResourceActivity.Lock::node));
         return single(primitive, name, node);
     }
 
@@ -87,12 +87,12 @@ final class ResourceObserver {
                 several ? names(activity.active()) : List.of());
     }
 
-    private static Role displayed(Primitive primitive, Activity activity) {
+    private static Role displayed(Primitive primitive, ResourceActivity activity) {
         boolean unpromoted = activity.role() == Role.STARTED && primitive.options().promotable();
         return unpromoted ? Role.UNPROMOTED : activity.role();
     }
 
-    private Optional<String> pendingLabel(Activity activity) {
+    private Optional<String> pendingLabel(ResourceActivity activity) {
         if (pending == Pending.HIDDEN) return Optional.empty();
         return activity.pending()
                 .flatMap(operation ->
@@ -106,7 +106,8 @@ final class ResourceObserver {
                         });
     }
 
-    private List<String> flags(Primitive primitive, Activity activity, Optional<Node> node) {
+    private List<String> flags(
+            Primitive primitive, ResourceActivity activity, Optional<Node> node) {
         var flags = new ArrayList<String>(2);
         if (node.isPresent()) {
             var condition = situation.of(node.get());

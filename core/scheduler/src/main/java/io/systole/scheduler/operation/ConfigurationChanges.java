@@ -6,8 +6,8 @@ import io.systole.scheduler.drift.DeferredComparison;
 import io.systole.scheduler.drift.Difference;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migration.ChangeChecks;
-import io.systole.scheduler.migrationhistory.ChangeDoubt;
+import io.systole.scheduler.migration.ChangeMonitorPlanner;
+import io.systole.scheduler.migrationhistory.InconclusiveChange;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
@@ -68,12 +68,13 @@ public final class ConfigurationChanges {
                             .setReason(ActionReason.Own.DEFINITION_CHANGED);
             case Difference.CheckNeeded(var resource, var node, int question) -> {
                 if (assignment.node(resource).isPresent())
-                    ChangeChecks.plan(draft, situation, resource, node, question);
+                    ChangeMonitorPlanner.plan(draft, situation, resource, node, question);
             }
             case Difference.Doubted(var resource, var node, var doubt) -> {
-                if (doubt.stage() == ChangeDoubt.Stage.UNCONFIRMED
+                if (doubt.stage() == InconclusiveChange.Stage.UNCONFIRMED
                         && assignment.node(resource).equals(Optional.of(node)))
-                    ChangeChecks.confirm(draft, situation, resource, node, doubt.question());
+                    ChangeMonitorPlanner.confirm(
+                            draft, situation, resource, node, doubt.question());
             }
             case Difference.Replaced(var resource, var _) ->
                     plan(new Difference.RestartNeeded(resource, Task.START, Interval.ONCE));

@@ -6,7 +6,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.MultipleActive;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migration.ArrivalChecks;
+import io.systole.scheduler.migration.ArrivalMonitorPlanner;
 import io.systole.scheduler.migration.LiveMigrationActions;
 import io.systole.scheduler.migration.MigrationDecision;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -19,9 +19,9 @@ import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.recurring.RecurringMonitors;
-import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.RecoveryNeed.FencingWanted;
+import io.systole.scheduler.situation.ResourceActivity;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +33,7 @@ final class PrimitiveOperations {
     private final Planning planning;
     private final PlanDraft draft;
     private final Primitive resource;
-    private final Activity activity;
+    private final ResourceActivity activity;
     private final Role role;
     private final Role nextRole;
     private final Optional<Node> current;
@@ -81,7 +81,8 @@ final class PrimitiveOperations {
         RecurringMonitors.plan(planning, resource);
         if (move instanceof MoveKind.Live live)
             LiveMigrationActions.plan(draft, resource, live, planning.situation());
-        ArrivalChecks.plan(draft, resource, move, activity, planning.situation().inventory());
+        ArrivalMonitorPlanner.plan(
+                draft, resource, move, activity, planning.situation().inventory());
     }
 
     /// Fencing deletes the record of its migration, and a paused copy that is left by then would be taken for it. So that copy's

@@ -15,8 +15,8 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Holds;
-import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.situation.NodeCondition;
@@ -87,7 +87,7 @@ final class DirectCauses {
                 .filter(it ->
                         it instanceof DirectedMove(_, Node node, DirectedMove.Spares _)
                                 && node == home.get())
-                .map(Pin::resource)
+                .map(FixedPlacement::resource)
                 .filter(it ->
                         assignment.node(resource).isEmpty()
                                 || it.top().priority() > resource.top().priority())

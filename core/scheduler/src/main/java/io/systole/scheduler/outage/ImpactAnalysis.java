@@ -9,15 +9,15 @@ import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.DeadlockDetector;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.PlannedAction;
-import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.situation.UncertainVmFinder;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class ImpactAnalysis {
     private final List<Interruption> interruptions = new ArrayList<>();
     private final ConstraintIndex constraintIndex;
     private final DirectCauses own;
-    private final Culprits culprits;
+    private final OutageCauses culprits;
     private final Set<Primitive> leaving;
     private final Assignment assignment;
     private final ActionPlan plan;
@@ -49,7 +49,7 @@ public final class ImpactAnalysis {
         this.effects = new PlanEffects(situation, assignment, plan);
         this.constraintIndex = new ConstraintIndex(situation.inventory(), constraints);
         this.own = new DirectCauses(effects, drift, constraintIndex);
-        this.culprits = new Culprits(effects, constraintIndex, own);
+        this.culprits = new OutageCauses(effects, constraintIndex, own);
         var consent = new Consent(constraintIndex, effects, situation);
         this.assignment = assignment;
         this.plan = plan;
@@ -201,7 +201,7 @@ public final class ImpactAnalysis {
         return own.of(resource).filter(it -> it != InterruptionCause.DRAIN_STOPS).isPresent();
     }
 
-    /// See [Culprits#suspects].
+    /// See [OutageCauses#suspects].
     public Stream<Primitive> culprits(Primitive resource, boolean widely) {
         return culprits.suspects(resource, widely);
     }
@@ -226,10 +226,10 @@ public final class ImpactAnalysis {
             if (resource instanceof Primitive it
                     && effects.live(it).orElse(null) instanceof MoveKind.Live(var from, var to, _))
                 impacts.add(new ResourceImpact.Live(it.id(), from.name(), to.name()));
-        var doubts = new ArrayList<Doubt>();
+        var doubts = new ArrayList<UncertainVm>();
         for (Resource resource : situation.inventory().all())
             if (resource instanceof Primitive it && staysInPlace(it))
-                Doubts.of(situation, it).ifPresent(doubts::add);
+                UncertainVmFinder.of(situation, it).ifPresent(doubts::add);
         return new ImpactReport(impacts, stays(held), doubts);
     }
 }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.outage;
 
-import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.outage.ResourceImpact.Leaves;
 import io.systole.scheduler.outage.ResourceImpact.Live;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -12,7 +12,7 @@ import java.util.List;
 /// @param stays   resources that are held where they are
 /// @param doubts  resources for which the plan promises nothing
 public record ImpactReport(
-        List<ResourceImpact> impacts, List<HeldResource> stays, List<Doubt> doubts) {
+        List<ResourceImpact> impacts, List<HeldResource> stays, List<UncertainVm> doubts) {
     public ImpactReport {
         impacts = List.copyOf(impacts);
         stays = List.copyOf(stays);

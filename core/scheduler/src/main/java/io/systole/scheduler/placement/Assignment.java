@@ -7,9 +7,9 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.inventory.ResourceDiscovery;
-import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.RecoveryNeed;
+import io.systole.scheduler.situation.ResourceActivity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -215,7 +215,7 @@ public final class Assignment {
     }
 
     /// Active shutdown locks.
-    public Map<Resource, Activity.Lock> locks() {
+    public Map<Resource, ResourceActivity.Lock> locks() {
         return initialScores.locks();
     }
 

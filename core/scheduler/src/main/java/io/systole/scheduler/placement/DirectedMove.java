@@ -5,7 +5,8 @@ import io.systole.scheduler.inventory.Primitive;
 import java.util.Optional;
 
 /// A resource that goes to a node which placement would not choose. A [Hold] on the same resource replaces it.
-public record DirectedMove(Primitive resource, Node node, Purpose purpose) implements Pin {
+public record DirectedMove(Primitive resource, Node node, Purpose purpose)
+        implements FixedPlacement {
     public sealed interface Purpose {}
 
     /// It leaves before the instance that it uses is stopped.

@@ -13,7 +13,7 @@ import java.util.Optional;
 ///
 /// @param strength how strictly
 public record Hold(Primitive resource, Node node, Strength strength, HoldReason reason)
-        implements Pin {
+        implements FixedPlacement {
 
     public enum Strength {
         /// It keeps its node, but may be stopped there because of resources it depends on.

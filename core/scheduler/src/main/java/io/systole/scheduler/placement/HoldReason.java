@@ -45,7 +45,7 @@ public sealed interface HoldReason {
         ROOM_TAKEN
     }
 
-    /// See [Pin#relatedResource].
+    /// See [FixedPlacement#relatedResource].
     default Optional<Primitive> relatedResource() {
         return switch (this) {
             case Spares it -> Optional.of(it.interrupted());

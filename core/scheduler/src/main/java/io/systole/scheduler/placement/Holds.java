@@ -20,24 +20,24 @@ public final class Holds {
     /// A node that a resource must avoid for now.
     public record Ban(Primitive resource, Node node, BanReason reason) {}
 
-    private final Map<Primitive, Pin> holds;
+    private final Map<Primitive, FixedPlacement> holds;
     private final Set<Ban> bans;
 
-    private Holds(Map<Primitive, Pin> holds, Set<Ban> bans) {
+    private Holds(Map<Primitive, FixedPlacement> holds, Set<Ban> bans) {
         this.holds = Collections.unmodifiableMap(holds);
         this.bans = Collections.unmodifiableSet(bans);
     }
 
     /// Adds holds and bans. A stricter hold replaces a looser one; otherwise the first hold on a resource stays.
-    public Holds with(Collection<? extends Pin> more, Collection<Ban> moreBans) {
+    public Holds with(Collection<? extends FixedPlacement> more, Collection<Ban> moreBans) {
         var all = new LinkedHashMap<>(holds);
-        for (Pin pin : more) all.merge(pin.resource(), pin, Holds::stricter);
+        for (FixedPlacement pin : more) all.merge(pin.resource(), pin, Holds::stricter);
         var allBans = new LinkedHashSet<>(bans);
         allBans.addAll(moreBans);
         return new Holds(all, allBans);
     }
 
-    private static Pin stricter(Pin known, Pin other) {
+    private static FixedPlacement stricter(FixedPlacement known, FixedPlacement other) {
         boolean replaces =
                 other instanceof Hold hold
                         && (!(known instanceof Hold held)
@@ -53,7 +53,7 @@ public final class Holds {
     }
 
     /// In the order in which they were added.
-    public Collection<Pin> all() {
+    public Collection<FixedPlacement> all() {
         return holds.values();
     }
 
@@ -66,7 +66,7 @@ public final class Holds {
         return bans;
     }
 
-    public Optional<Pin> of(Resource resource) {
+    public Optional<FixedPlacement> of(Resource resource) {
         return resource instanceof Primitive primitive
                 ? Optional.ofNullable(holds.get(primitive))
                 : Optional.empty();

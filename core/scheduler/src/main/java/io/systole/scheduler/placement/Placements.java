@@ -38,7 +38,7 @@ public interface Placements {
 
     boolean isActive(Resource resource);
 
-    /// Whether the resource, or a part of it, has a [Pin].
+    /// Whether the resource, or a part of it, has a [FixedPlacement].
     boolean isHeld(Resource resource);
 
     /// Whether the resource, or a part of it, has a [Hold], which fixes its role as well.

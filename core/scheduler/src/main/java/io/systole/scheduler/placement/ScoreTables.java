@@ -1,8 +1,8 @@
 package io.systole.scheduler.placement;
 
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.RecoveryNeed;
+import io.systole.scheduler.situation.ResourceActivity;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.Map;
 public record ScoreTables(
         List<NodeScores> tables,
         BitSet exclusive,
-        Map<Resource, Activity.Lock> locks,
+        Map<Resource, ResourceActivity.Lock> locks,
         List<RecoveryNeed> findings,
         Holds holds) {
     public NodeScores of(Resource resource) {

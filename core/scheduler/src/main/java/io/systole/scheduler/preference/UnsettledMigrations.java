@@ -6,7 +6,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
-import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.ResourceActivity;
 
 /// Keeps a resource where an unsettled migration of it must be settled first, and away from targets to which its
 /// migration has recently failed.
@@ -19,7 +19,7 @@ final class UnsettledMigrations {
     static void apply(ScoreTableBuilder builder) {
         for (Resource resource : builder.inventory().topLevel())
             resource.forEachPrimitive(primitive -> {
-                Activity activity = builder.situation().of(primitive);
+                ResourceActivity activity = builder.situation().of(primitive);
                 avoid(primitive, activity, builder);
                 MigrationState state = activity.migration();
                 if (activity.migrations().decidesNode() && !state.isWaiting())
@@ -38,7 +38,8 @@ final class UnsettledMigrations {
         };
     }
 
-    private static void avoid(Primitive primitive, Activity activity, ScoreTableBuilder builder) {
+    private static void avoid(
+            Primitive primitive, ResourceActivity activity, ScoreTableBuilder builder) {
         for (AvoidedTarget avoidance : activity.migrations().avoided()) {
             if (activity.active().contains(avoidance.target())) continue;
             String why = "migrating it there failed; avoided until " + avoidance.until();

@@ -3,7 +3,7 @@ package io.systole.scheduler.recovery;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.Health;
+import io.systole.scheduler.migrationhistory.ServiceHealth;
 import io.systole.scheduler.migrationhistory.ServiceWait;
 import io.systole.scheduler.ordering.Recoveries;
 import io.systole.scheduler.plan.Action;
@@ -66,7 +66,7 @@ public final class AwaitedServices {
             if (action.is(Task.START)
                     && !action.isPseudo()
                     && action.primitive()
-                            .filter(it -> it.meta(Health.CHECK).isPresent())
+                            .filter(it -> it.meta(ServiceHealth.CHECK).isPresent())
                             .isPresent()) action.setMeta(ServiceWait.META, "background");
     }
 

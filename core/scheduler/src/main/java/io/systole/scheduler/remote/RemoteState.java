@@ -4,8 +4,8 @@ import io.systole.model.Role;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.NodeCondition;
+import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ enum RemoteState {
 
     static RemoteState of(Node node, Situation situation, Assignment assignment) {
         Primitive connection = node.connection().orElseThrow();
-        Activity activity = situation.of(connection);
+        ResourceActivity activity = situation.of(connection);
         Optional<NodeCondition> host = situation.currentNode(connection).map(assignment::of);
         boolean hostUnclean = host.filter(NodeCondition::unclean).isPresent();
         boolean isStopping =

@@ -7,7 +7,7 @@ import io.systole.model.ExitCode;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.ChangeCheck;
+import io.systole.scheduler.migrationhistory.ChangeMonitor;
 import java.util.List;
 import java.util.Set;
 
@@ -52,7 +52,7 @@ public record OperationHistory(
                     boolean runs =
                             entry.exitCode() == ExitCode.OK
                                     || entry.exitCode() == ExitCode.PROMOTED;
-                    if ((runs || ChangeCheck.isResult(entry)) && seenRunning <= stop)
+                    if ((runs || ChangeMonitor.isResult(entry)) && seenRunning <= stop)
                         seenRunning = i;
                 }
                 default -> {}

@@ -4,7 +4,7 @@ import io.systole.cib.rule.RuleContext.Changes;
 import io.systole.cib.status.TicketState;
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
-import io.systole.scheduler.alarm.Alarm;
+import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -33,7 +33,7 @@ public interface Situation {
     /// Whether a shutdown of the node itself was requested, not only of its connection.
     boolean isShutdownRequested(Node node);
 
-    Activity of(Resource resource);
+    ResourceActivity of(Resource resource);
 
     /// The active node that counts as the resource's location: during a half-finished migration the source; for a
     /// resource that needn't wait for fencing the first clean node; otherwise the first.
@@ -68,7 +68,7 @@ public interface Situation {
     List<RecoveryNeed> findings();
 
     /// Failed monitors of running resources that don't count as failures, or not yet.
-    List<Alarm> alarms();
+    List<UnconfirmedFailure> alarms();
 
     List<ScoreChange> scoreChanges();
 
@@ -84,7 +84,7 @@ public interface Situation {
     List<FailedOperation> failedOperations();
 
     /// Recorded failures that can be checked only after containers have been placed.
-    List<DeferredFailureCheck> deferredChecks();
+    List<DeferredFailure> deferredChecks();
 
     OperationDigests digests();
 

@@ -7,14 +7,14 @@ import io.systole.scheduler.inventory.Collective;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.ChangeDoubt;
-import io.systole.scheduler.migrationhistory.Health;
+import io.systole.scheduler.migrationhistory.InconclusiveChange;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import io.systole.scheduler.migrationhistory.MigrationStatus;
+import io.systole.scheduler.migrationhistory.ServiceHealth;
 import io.systole.scheduler.migrationhistory.UnfitHosts;
-import io.systole.scheduler.situation.Activity;
-import io.systole.scheduler.situation.Activity.Lock;
-import io.systole.scheduler.situation.Activity.Pending;
+import io.systole.scheduler.situation.ResourceActivity;
+import io.systole.scheduler.situation.ResourceActivity.Lock;
+import io.systole.scheduler.situation.ResourceActivity.Pending;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -30,7 +30,7 @@ final class ActivityBuilder {
     final List<Node> active = new ArrayList<>(0);
     final List<Node> danglingSources = new ArrayList<>(0);
     final Set<Node> knownOn = new LinkedHashSet<>(2);
-    private @Nullable HealthBuilder health;
+    private @Nullable ServiceHealthBuilder health;
     Role role = Role.STOPPED;
     Role requestedRole = Role.UNKNOWN;
     boolean managed;
@@ -43,7 +43,7 @@ final class ActivityBuilder {
     boolean migratable;
     boolean keptAfterChange;
     boolean missedAfterChange;
-    Optional<ChangeDoubt> changeDoubt = Optional.empty();
+    Optional<InconclusiveChange> changeDoubt = Optional.empty();
 
     /// Its `lrm_resource` names the resource that contained it.
     boolean removedWithLauncher;
@@ -82,8 +82,8 @@ final class ActivityBuilder {
             if (at.get().options().unmanaged()) managed = false;
     }
 
-    HealthBuilder health(Primitive self) {
-        if (health == null) health = new HealthBuilder(self);
+    ServiceHealthBuilder health(Primitive self) {
+        if (health == null) health = new ServiceHealthBuilder(self);
         return health;
     }
 
@@ -107,8 +107,8 @@ final class ActivityBuilder {
         return historyId.orElse(resource.id());
     }
 
-    Activity freeze(Function<Resource, ActivityBuilder> builders) {
-        return new Activity(
+    ResourceActivity freeze(Function<Resource, ActivityBuilder> builders) {
+        return new ResourceActivity(
                 highest(resource, builders, builder -> builder.role),
                 highest(resource, builders, builder -> builder.requestedRole),
                 List.copyOf(active),
@@ -126,8 +126,8 @@ final class ActivityBuilder {
                 pending,
                 historyId,
                 lock,
-                new Activity.Change(keptAfterChange, missedAfterChange, changeDoubt),
-                health == null ? Health.HEALTHY : health.build());
+                new ResourceActivity.Change(keptAfterChange, missedAfterChange, changeDoubt),
+                health == null ? ServiceHealth.HEALTHY : health.build());
     }
 
     /// A group or clone has the highest role of its children, a bundle has none.

@@ -8,7 +8,7 @@ import io.systole.model.InstanceName;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.Score;
-import io.systole.scheduler.alarm.Alarm;
+import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ final class FailureCounts {
     }
 
     /// Leaves the alarm out of the counts.
-    void discount(Alarm alarm) {
+    void discount(UnconfirmedFailure alarm) {
         alarm.realFailCounts()
                 .forEach((name, count) ->
                         on(alarm.node())

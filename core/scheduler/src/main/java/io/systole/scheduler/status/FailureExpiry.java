@@ -6,9 +6,9 @@ import io.systole.model.ExitCode;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.ArrivalCheck;
+import io.systole.scheduler.migrationhistory.ArrivalMonitor;
 import io.systole.scheduler.situation.BundleAddress;
-import io.systole.scheduler.situation.DeferredFailureCheck;
+import io.systole.scheduler.situation.DeferredFailure;
 import io.systole.scheduler.situation.OperationDigests;
 import io.systole.scheduler.situation.RecoveryNeed;
 import java.time.Instant;
@@ -74,7 +74,7 @@ final class FailureExpiry {
         if (!entry.task().equals(Task.START) && !entry.task().equals(Task.MONITOR)) return false;
         if (BundleAddress.dependsOnHost(
                 resource, () -> builder.inventoryBuilder.parameters(resource, Optional.of(node)))) {
-            builder.deferredChecks.add(new DeferredFailureCheck(resource, node, entry));
+            builder.deferredChecks.add(new DeferredFailure(resource, node, entry));
             return false;
         }
         return switch (digests.compare(resource, node, entry, false, Optional.empty())) {
@@ -84,8 +84,8 @@ final class FailureExpiry {
     }
 
     private static boolean isReportedCheck(Primitive resource, HistoryEntry entry) {
-        return ArrivalCheck.isResult(entry)
-                && ArrivalCheck.answerOf(resource) == ArrivalCheck.Answer.ALERT;
+        return ArrivalMonitor.isResult(entry)
+                && ArrivalMonitor.answerOf(resource) == ArrivalMonitor.Answer.ALERT;
     }
 
     private void clear(Primitive resource, Node node, String reason) {

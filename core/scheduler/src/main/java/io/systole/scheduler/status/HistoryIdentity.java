@@ -10,7 +10,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationEndpoints;
-import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.ResourceActivity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -187,7 +187,7 @@ final class HistoryIdentity {
         if (instance instanceof Primitive primitive) {
             var activity = builder.of(primitive);
             if (!activity.active.isEmpty()) return Optional.of(activity.active.getFirst());
-            return activity.pending.map(Activity.Pending::node);
+            return activity.pending.map(ResourceActivity.Pending::node);
         }
         for (Resource member : instance.children()) {
             var where = whereIs(member);

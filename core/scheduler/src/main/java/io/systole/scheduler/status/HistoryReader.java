@@ -7,17 +7,17 @@ import io.systole.model.Behavior;
 import io.systole.model.LenientParser;
 import io.systole.model.Role;
 import io.systole.model.Task;
-import io.systole.scheduler.alarm.Alarm;
-import io.systole.scheduler.alarm.AlarmReader;
+import io.systole.scheduler.alarm.UnconfirmedFailure;
+import io.systole.scheduler.alarm.UnconfirmedFailureReader;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnFail;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.ArrivalCheck;
-import io.systole.scheduler.migrationhistory.ChangeCheck;
-import io.systole.scheduler.migrationhistory.ChangeDoubt;
-import io.systole.scheduler.situation.Activity.Lock;
+import io.systole.scheduler.migrationhistory.ArrivalMonitor;
+import io.systole.scheduler.migrationhistory.ChangeMonitor;
+import io.systole.scheduler.migrationhistory.InconclusiveChange;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.RecoveryNeed;
+import io.systole.scheduler.situation.ResourceActivity.Lock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -91,18 +91,18 @@ final class HistoryReader {
         var activity = builder.of(resource);
         activity.role = Role.UNKNOWN;
         var entries = HistoryOrder.sorted(context.migrations().relevant(history.entries()));
-        Optional<ChangeDoubt> doubt = Optional.empty();
-        if (ChangeCheck.isAmong(entries)) {
-            entries = ChangeCheck.withoutOutdated(entries);
-            doubt = ChangeDoubt.read(builder.inventoryBuilder, resource, node.node, entries);
+        Optional<InconclusiveChange> doubt = Optional.empty();
+        if (ChangeMonitor.isAmong(entries)) {
+            entries = ChangeMonitor.withoutOutdated(entries);
+            doubt = InconclusiveChange.read(builder.inventoryBuilder, resource, node.node, entries);
             if (doubt.isPresent()) activity.changeDoubt = doubt;
-            entries = ChangeDoubt.counted(entries, doubt.isPresent());
+            entries = InconclusiveChange.counted(entries, doubt.isPresent());
         }
         if (builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES))
             entries = HistoryOrder.withLateFailureLast(entries);
-        Optional<Alarm> alarm =
+        Optional<UnconfirmedFailure> alarm =
                 node.online && !node.maintenance && !activity.maintenance && !activity.blocked
-                        ? AlarmReader.read(
+                        ? UnconfirmedFailureReader.read(
                                 builder.inventoryBuilder,
                                 resource,
                                 node.node,
@@ -115,8 +115,8 @@ final class HistoryReader {
         for (HistoryEntry entry : entries) replay.read(entry);
         if (alarm.isPresent()) replay.raiseToActive();
 
-        if (ArrivalCheck.isDue(entries)) activity.uncheckedOn = Optional.of(node.node);
-        entries = ArrivalCheck.withoutResults(entries);
+        if (ArrivalMonitor.isDue(entries)) activity.uncheckedOn = Optional.of(node.node);
+        entries = ArrivalMonitor.withoutResults(entries);
         var recorded = OperationHistory.of(resource, node.node, history, entries, rescheduled);
         node.histories.add(recorded);
         if (node.online) noteRecurring(recorded);
@@ -125,23 +125,23 @@ final class HistoryReader {
                 node,
                 context.migrations().apply(resource, node, replay.strategy()),
                 replay.lastFailureAt());
-        if (activity.role == Role.STOPPED && ChangeCheck.mayHaveMissed(entries))
+        if (activity.role == Role.STOPPED && ChangeMonitor.mayHaveMissed(entries))
             misses.add(new Miss(resource, node, entries.getLast()));
         if (activity.role.above(Role.STOPPED) && !entries.isEmpty())
             activity.keptAfterChange |= entries.getLast().isAfterKeptChange();
-        activity.missedAfterChange |= doubt.isPresent() || ChangeCheck.isDenied(entries);
+        activity.missedAfterChange |= doubt.isPresent() || ChangeMonitor.isDenied(entries);
     }
 
     /// @return the entries without the alarm, and without monitors whose failed first run has left them pending
     private List<HistoryEntry> setAside(
-            Alarm alarm, NodeConditionBuilder node, List<HistoryEntry> entries) {
+            UnconfirmedFailure alarm, NodeConditionBuilder node, List<HistoryEntry> entries) {
         builder.alarms.add(alarm);
         context.counts().discount(alarm);
         if (alarm.isOpen()) builder.list(alarm.resource(), node, alarm.failures().getLast(), false);
         var counted = new ArrayList<>(entries);
         counted.removeAll(alarm.failures());
         if (!alarm.needsSteps()) return counted;
-        for (Alarm.Monitor monitor : alarm.monitors()) {
+        for (UnconfirmedFailure.Monitor monitor : alarm.monitors()) {
             counted.removeIf(it -> it.interval().equals(monitor.interval()) && it.isPending());
             builder.findings.add(
                     new RecoveryNeed.RecurringActive(
@@ -169,7 +169,7 @@ final class HistoryReader {
 
     /// A node that must be fenced can't repeat a monitor, so its open alarms count as failures. Call this when all else is known.
     void confirmAlarmsOfUncleanNodes() {
-        for (Alarm alarm : builder.alarms)
+        for (UnconfirmedFailure alarm : builder.alarms)
             if (alarm.isOpen() && builder.of(alarm.node()).unclean)
                 builder.of(alarm.resource()).failToStop();
         builder.alarms.removeIf(it -> builder.of(it.node()).unclean);

@@ -11,9 +11,9 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.OnFail;
 import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.ArrivalCheck;
-import io.systole.scheduler.migrationhistory.ChangeCheck;
-import io.systole.scheduler.situation.Activity.Pending;
+import io.systole.scheduler.migrationhistory.ArrivalMonitor;
+import io.systole.scheduler.migrationhistory.ChangeMonitor;
+import io.systole.scheduler.situation.ResourceActivity.Pending;
 import io.systole.scheduler.situation.ScoreChange;
 import java.util.Optional;
 import java.util.Set;
@@ -66,7 +66,7 @@ final class HistoryReplay {
             noteWithoutEvaluation(entry);
             return;
         }
-        if (ChangeCheck.isResult(entry)) {
+        if (ChangeMonitor.isResult(entry)) {
             noteChangeCheck(entry);
             return;
         }
@@ -74,7 +74,7 @@ final class HistoryReplay {
             rescheduled.add(entry);
             return;
         }
-        if (ArrivalCheck.isResult(entry) && isOnlyReported(entry)) {
+        if (ArrivalMonitor.isResult(entry) && isOnlyReported(entry)) {
             if (!expired) noteWithoutEvaluation(entry);
             // It may have replaced the only entry that showed the resource here.
             raiseToActive();
@@ -128,7 +128,7 @@ final class HistoryReplay {
     private boolean isOnlyReported(HistoryEntry entry) {
         if (entry.isPending()) return true;
         return entry.exitCode() != ExitCode.NOT_RUNNING
-                && ArrivalCheck.answerOf(resource) == ArrivalCheck.Answer.ALERT;
+                && ArrivalMonitor.answerOf(resource) == ArrivalMonitor.Answer.ALERT;
     }
 
     private static boolean isUsable(HistoryEntry entry) {

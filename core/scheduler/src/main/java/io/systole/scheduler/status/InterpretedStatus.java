@@ -3,7 +3,7 @@ package io.systole.scheduler.status;
 import io.systole.cib.rule.RuleContext.Changes;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.TicketState;
-import io.systole.scheduler.alarm.Alarm;
+import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
@@ -11,13 +11,13 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationEndpoints;
 import io.systole.scheduler.migrationhistory.RunningReport;
-import io.systole.scheduler.situation.Activity;
-import io.systole.scheduler.situation.DeferredFailureCheck;
+import io.systole.scheduler.situation.DeferredFailure;
 import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.OperationDigests;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.RecoveryNeed;
+import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.ScoreChange;
 import io.systole.scheduler.situation.Situation;
 import java.time.Instant;
@@ -39,7 +39,7 @@ public final class InterpretedStatus implements Situation {
     private final OperationDigests digests;
     private final HistoryIdentity identity;
     private final List<NodeCondition> conditions;
-    private final List<Activity> activities;
+    private final List<ResourceActivity> activities;
     private final List<OperationHistory> histories;
     private final List<List<OperationHistory>> historiesByResource = new ArrayList<>();
     private final Map<String, TicketState> tickets;
@@ -121,7 +121,7 @@ public final class InterpretedStatus implements Situation {
     }
 
     @Override
-    public Activity of(Resource resource) {
+    public ResourceActivity of(Resource resource) {
         return activities.get(resource.index());
     }
 
@@ -166,7 +166,7 @@ public final class InterpretedStatus implements Situation {
     }
 
     @Override
-    public List<Alarm> alarms() {
+    public List<UnconfirmedFailure> alarms() {
         return builder.alarms.stream()
                 .filter(it ->
                         !of(it.resource()).failed()
@@ -219,7 +219,7 @@ public final class InterpretedStatus implements Situation {
     }
 
     @Override
-    public List<DeferredFailureCheck> deferredChecks() {
+    public List<DeferredFailure> deferredChecks() {
         return Collections.unmodifiableList(builder.deferredChecks);
     }
 

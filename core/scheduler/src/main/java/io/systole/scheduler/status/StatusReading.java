@@ -12,7 +12,7 @@ import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.Health;
+import io.systole.scheduler.migrationhistory.ServiceHealth;
 import io.systole.scheduler.migrationhistory.ServiceWait;
 import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.OperationDigests;
@@ -88,7 +88,7 @@ final class StatusReading {
 
     private void readServiceWait(Primitive vm) {
         var activity = builder.of(vm);
-        if (vm.meta(Health.CHECK).isEmpty() || activity.failed) return;
+        if (vm.meta(ServiceHealth.CHECK).isEmpty() || activity.failed) return;
         for (Node host : activity.active)
             if (builder.of(host).online)
                 ServiceWait.of(vm, host, inventoryBuilder.now())

@@ -14,8 +14,8 @@ import io.systole.model.Task;
 import io.systole.scheduler.PastOperation;
 import io.systole.scheduler.SmallCluster;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.RecoveryNeed;
+import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.ScoreChange;
 import io.systole.scheduler.situation.Situation;
 import java.time.Instant;
@@ -42,7 +42,7 @@ class FailuresTest {
         return (Primitive) situation.inventory().resource("web").orElseThrow();
     }
 
-    private static Activity of(Situation situation) {
+    private static ResourceActivity of(Situation situation) {
         return situation.of(web(situation));
     }
 

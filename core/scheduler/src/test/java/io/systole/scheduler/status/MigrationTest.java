@@ -10,7 +10,7 @@ import io.systole.model.Policy;
 import io.systole.model.Role;
 import io.systole.scheduler.PastOperation;
 import io.systole.scheduler.SmallCluster;
-import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
@@ -37,15 +37,15 @@ class MigrationTest {
                 .history("xen2", "vm", onXen2.toArray(PastOperation[]::new));
     }
 
-    private static Activity vm(List<PastOperation> onXen1, List<PastOperation> onXen2) {
+    private static ResourceActivity vm(List<PastOperation> onXen1, List<PastOperation> onXen2) {
         return vm(cluster(onXen1, onXen2).situation(Policy.PACEMAKER));
     }
 
-    private static Activity vm(Situation situation) {
+    private static ResourceActivity vm(Situation situation) {
         return situation.of(situation.inventory().resource("vm").orElseThrow());
     }
 
-    private static void assertActiveOn(String nodes, Activity vm) {
+    private static void assertActiveOn(String nodes, ResourceActivity vm) {
         assertEquals(nodes, vm.active().toString());
     }
 

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.model.Policy;
 import io.systole.scheduler.PastOperation;
 import io.systole.scheduler.SmallCluster;
-import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.ResourceActivity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,14 +24,14 @@ class OldMigrationsTest {
         return op(task).call(call).at(at);
     }
 
-    private static Activity vm(List<PastOperation> onXen1, List<PastOperation> onXen2) {
+    private static ResourceActivity vm(List<PastOperation> onXen1, List<PastOperation> onXen2) {
         return vm(
                 new SmallCluster("xen1", "xen2")
                         .history("xen1", "vm", onXen1.toArray(PastOperation[]::new))
                         .history("xen2", "vm", onXen2.toArray(PastOperation[]::new)));
     }
 
-    private static Activity vm(SmallCluster cluster) {
+    private static ResourceActivity vm(SmallCluster cluster) {
         var situation =
                 cluster.resource(dummy("vm", "allow-migrate", "true")).situation(Policy.CONTINUITY);
         return situation.of(situation.inventory().resource("vm").orElseThrow());

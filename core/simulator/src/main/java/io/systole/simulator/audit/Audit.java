@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /// @param down     resources of which the trials show nothing, because they should run and do not
 public record Audit(
         Policy policy,
-        List<Trial> trials,
+        List<EventImpact> trials,
         List<AuditFinding> findings,
         List<NodeName> absent,
         List<String> down) {
@@ -78,19 +78,19 @@ public record Audit(
     }
 
     public static Audit of(Cib cib, Policy policy, Instant present, Workers workers) {
-        var events = new EventTrials(cib, present);
+        var events = new EventSimulator(cib, present);
         if (!events.canRecover(policy))
             return new Audit(policy, List.of(), List.of(), List.of(), List.of());
-        var ofHosts = new ArrayList<Supplier<List<Trial>>>();
+        var ofHosts = new ArrayList<Supplier<List<EventImpact>>>();
         for (NodeName host : events.hosts(policy, true))
             ofHosts.add(() -> trialsOf(host, events, policy));
-        List<Trial> trials =
+        List<EventImpact> trials =
                 workers.all(Stage.HOSTS, ofHosts).stream()
                         .flatMap(List::stream)
                         .sorted(
-                                Comparator.comparingInt(
-                                                (Trial it) -> Policy.values().indexOf(it.policy()))
-                                        .thenComparing(Trial::event))
+                                Comparator.comparingInt((EventImpact it) ->
+                                                Policy.values().indexOf(it.policy()))
+                                        .thenComparing(EventImpact::event))
                         .toList();
 
         var cases = cases(cib, trials.stream().filter(it -> it.policy() == policy).toList());
@@ -105,14 +105,16 @@ public record Audit(
                 policy, trials, findings, events.hosts(policy, false), events.down(policy));
     }
 
-    private static List<Trial> trialsOf(NodeName host, EventTrials events, Policy inForce) {
+    private static List<EventImpact> trialsOf(
+            NodeName host, EventSimulator events, Policy inForce) {
         return events.playAll(host, Policy.PACEMAKER).stream()
                 .flatMap(trial -> Stream.of(trial, continuityTrial(trial, events, inForce)))
                 .toList();
     }
 
     /// Where it is only for comparison, skips hosts for which nothing can improve: a large cluster has many hosts.
-    private static Trial continuityTrial(Trial other, EventTrials events, Policy inForce) {
+    private static EventImpact continuityTrial(
+            EventImpact other, EventSimulator events, Policy inForce) {
         boolean mayDiffer =
                 switch (other.event()) {
                     case DRAINED -> inForce == Policy.CONTINUITY || !other.outages().isEmpty();
@@ -124,14 +126,14 @@ public record Audit(
                 : other.under(Policy.CONTINUITY);
     }
 
-    public List<Trial> trials(HostScenario event, Policy of) {
+    public List<EventImpact> trials(HostScenario event, Policy of) {
         return trials.stream()
                 .filter(trial -> trial.event() == event && trial.policy() == of)
                 .toList();
     }
 
     /// The surprises of a trial that a fix avoids. Only these are needless.
-    public List<Outage> avoidable(Trial trial) {
+    public List<Outage> avoidable(EventImpact trial) {
         return trial.surprises().stream()
                 .filter(outage ->
                         findings.stream()
@@ -148,7 +150,7 @@ public record Audit(
 
     /// What one trial does to one resource.
     private record Harm(
-            Trial trial,
+            EventImpact trial,
             String resource,
             String root,
             String because,
@@ -156,13 +158,13 @@ public record Audit(
             Goal goal) {}
 
     /// The worst first.
-    private static List<Case> cases(Cib cib, List<Trial> trials) {
+    private static List<Case> cases(Cib cib, List<EventImpact> trials) {
         var groups = new HashMap<String, String>();
         for (ResourceDefinition it : cib.resources().all().toList())
             if (it instanceof GroupDefinition group)
                 group.members().forEach(member -> groups.put(member.id(), group.id()));
         var harms = new LinkedHashMap<Origin, List<Harm>>();
-        for (Trial trial : trials) {
+        for (EventImpact trial : trials) {
             for (Outage it : trial.surprises()) {
                 String name = InstanceName.base(it.resource());
                 boolean isDown = it.to().isEmpty();
@@ -179,7 +181,7 @@ public record Audit(
                 harms.computeIfAbsent(origin, _ -> new ArrayList<>())
                         .add(new Harm(trial, it.resource(), root, it.because(), it.rules(), goal));
             }
-            for (Trial.Unpromoted it : trial.unpromoted())
+            for (EventImpact.Unpromoted it : trial.unpromoted())
                 harms.computeIfAbsent(
                                 new Origin(trial.event(), it.resource(), Effect.UNPROMOTED),
                                 _ -> new ArrayList<>())
@@ -250,8 +252,8 @@ public record Audit(
         }
 
         /// If nothing helps them all, what helps the last of them.
-        AuditFinding advised(EventTrials events) {
-            Trial trial = worst.getFirst().trial();
+        AuditFinding advised(EventSimulator events) {
+            EventImpact trial = worst.getFirst().trial();
             Schedule schedule = events.schedule(trial.host(), trial.event(), trial.policy());
             var advisor = Advisor.of(events.present(trial.policy())).supposing(schedule);
             var goals = worst.stream().map(Harm::goal).toList();

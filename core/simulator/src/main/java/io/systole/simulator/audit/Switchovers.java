@@ -1,8 +1,8 @@
 package io.systole.simulator.audit;
 
 import io.systole.cib.Cib;
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.xml.CibReader;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
@@ -57,10 +57,12 @@ final class Switchovers {
     }
 
     private static Element set(Element root, NodeName node, String name, String value) {
-        return Edit.each(
+        return TreeEdit.each(
                 root,
                 it -> isOf(it, node),
-                owner -> Edit.each(owner, it -> isPair(it, name), it -> it.with("value", value)));
+                owner ->
+                        TreeEdit.each(
+                                owner, it -> isPair(it, name), it -> it.with("value", value)));
     }
 
     private static boolean isOf(Element element, NodeName node) {

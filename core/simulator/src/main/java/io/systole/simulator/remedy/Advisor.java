@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds what would change a plan. All advice to change the cluster comes from here, and has passed the [RemedyGate].
+/// Finds what would change a plan. All advice to change the cluster comes from here, and has passed the [RemedyFilter].
 ///
 /// A trial costs as much as a decision, so the larger the cluster, the fewer there are. For one thread.
 public final class Advisor {
@@ -39,19 +39,19 @@ public final class Advisor {
 
     private final Schedule schedule;
     private final Explanation plan;
-    private final Configured configured;
-    private final Trials trials;
-    private final RemedyGate gate;
+    private final ConfiguredIds configured;
+    private final RemedySimulator trials;
+    private final RemedyFilter gate;
     private final int budget;
     private final Set<NodeName> occupied;
     private final Map<List<Object>, Optional<Fix>> known = new HashMap<>();
 
-    private Advisor(Trials trials, RemedyGate gate) {
+    private Advisor(RemedySimulator trials, RemedyFilter gate) {
         this.trials = trials;
         this.gate = gate;
         this.schedule = trials.original();
         this.plan = schedule.explanation();
-        this.configured = new Configured(schedule);
+        this.configured = new ConfiguredIds(schedule);
         var outcomes = plan.outcomes();
         this.occupied =
                 outcomes.stream().flatMap(it -> it.before().stream()).collect(Collectors.toSet());
@@ -59,8 +59,8 @@ public final class Advisor {
     }
 
     public static Advisor of(Schedule schedule) {
-        var trials = new Trials(schedule);
-        return new Advisor(trials, new RemedyGate(trials, trials));
+        var trials = new RemedySimulator(schedule);
+        return new Advisor(trials, new RemedyFilter(trials, trials));
     }
 
     public Schedule schedule() {
@@ -70,8 +70,8 @@ public final class Advisor {
     /// For a plan after an event that has not happened, such as a drain. A fix is applied to the cluster as it is, so it has to pass
     /// the gate there as well.
     public Advisor supposing(Schedule other) {
-        var supposed = new Trials(other);
-        return new Advisor(supposed, new RemedyGate(trials, supposed));
+        var supposed = new RemedySimulator(other);
+        return new Advisor(supposed, new RemedyFilter(trials, supposed));
     }
 
     /// With all other hosts in service.
@@ -80,20 +80,20 @@ public final class Advisor {
     }
 
     /// What happens to a resource and its parts, why, and what would fix it if something is wrong.
-    public List<Advised<Why>> why(String resource) {
+    public List<AdvisedAnswer<Why>> why(String resource) {
         return plan.why(resource).stream().map(this::advised).toList();
     }
 
-    public Advised<Why> advised(Why why) {
-        return new Advised<>(
+    public AdvisedAnswer<Why> advised(Why why) {
+        return new AdvisedAnswer<>(
                 why, goal(why).flatMap(this::fix), outlook(why).or(() -> withoutOtherHost(why)));
     }
 
     /// Empty if there is no such resource or node.
-    public Optional<Advised<WhyNot>> whyNot(String resource, NodeName node) {
+    public Optional<AdvisedAnswer<WhyNot>> whyNot(String resource, NodeName node) {
         return plan.whyNot(resource, node)
                 .map(it ->
-                        new Advised<>(
+                        new AdvisedAnswer<>(
                                 it,
                                 it.verdict().isThere()
                                         ? Optional.empty()
@@ -121,11 +121,13 @@ public final class Advisor {
     }
 
     /// The held resources, with what lets them go.
-    public static List<Advised<HeldResource>> stays(Schedule schedule) {
+    public static List<AdvisedAnswer<HeldResource>> stays(Schedule schedule) {
         if (schedule.stays().isEmpty()) return List.of();
         var advisor = of(schedule);
         return schedule.impact().stays().stream()
-                .map(it -> new Advised<>(it.ofKind(advisor.kind(it)), advisor.fix(it.resource())))
+                .map(it ->
+                        new AdvisedAnswer<>(
+                                it.ofKind(advisor.kind(it)), advisor.fix(it.resource())))
                 .toList();
     }
 

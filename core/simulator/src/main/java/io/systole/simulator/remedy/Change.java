@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a remedy changes in a copy of the cluster. [ChangedDocument] applies it.
+/// What a remedy changes in a copy of the cluster. [ChangeApplier] applies it.
 public sealed interface Change {
     /// The configured constraint that it deletes or changes.
     default Optional<String> constraint() {

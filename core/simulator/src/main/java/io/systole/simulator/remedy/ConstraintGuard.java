@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The part of [RemedyGate] that keeps what the administrator and the programs have asked for.
-record ConstraintGuard(Configured configured, ConstraintEffects original, List<Remedy> remedies) {
+/// The part of [RemedyFilter] that keeps what the administrator and the programs have asked for.
+record ConstraintGuard(
+        ConfiguredIds configured, ConstraintEffects original, List<Remedy> remedies) {
     boolean objects(ConstraintEffects trial) {
         return breaksColocation(trial) || liftsOtherBan(trial) || overridesProgram(trial);
     }

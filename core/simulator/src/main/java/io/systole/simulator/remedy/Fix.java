@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// One step that has been simulated and may be advised. Only [RemedyGate] can make one.
-public sealed interface Fix permits RemedyGate.Passed {
+/// One step that has been simulated and may be advised. Only [RemedyFilter] can make one.
+public sealed interface Fix permits RemedyFilter.Passed {
     Goal goal();
 
     /// One remedy, or the same for several resources.
@@ -81,7 +81,7 @@ public sealed interface Fix permits RemedyGate.Passed {
 
     /// The cluster when it has been applied, before anything is done about it.
     default Schedule.Input appliedTo(Schedule.Input input) {
-        return Trials.changed(input, remedies().stream().map(Remedy::change).toList());
+        return RemedySimulator.changed(input, remedies().stream().map(Remedy::change).toList());
     }
 
     /// For the lists in JSON.

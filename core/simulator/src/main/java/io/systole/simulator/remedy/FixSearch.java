@@ -19,8 +19,8 @@ final class FixSearch {
     /// How often a setting is extended to the resources that turn out to need it as well.
     private static final int MOST_EXTENSIONS = 3;
 
-    private final Trials trials;
-    private final RemedyGate gate;
+    private final RemedySimulator trials;
+    private final RemedyFilter gate;
     private final Goal goal;
     private final Function<Schedule, RemedyFinder> finder;
     private final int budget;
@@ -28,8 +28,8 @@ final class FixSearch {
 
     /// @param budget how many plans may be made, besides those of the gate
     FixSearch(
-            Trials trials,
-            RemedyGate gate,
+            RemedySimulator trials,
+            RemedyFilter gate,
             Goal goal,
             Function<Schedule, RemedyFinder> finder,
             int budget) {

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 final class PlacementRemedies {
     private static final int MOST_ALIKE = 2;
 
-    private final Configured configured;
+    private final ConfiguredIds configured;
     private final Remedies remedies;
     private final Explanation plan;
     private final Goal goal;
 
-    PlacementRemedies(Configured configured, Explanation plan, Goal goal) {
+    PlacementRemedies(ConfiguredIds configured, Explanation plan, Goal goal) {
         this.configured = configured;
         this.remedies = new Remedies(configured);
         this.plan = plan;

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.config.ResourceDefinition;
 import io.systole.cib.config.ResourceDefinition.BundleDefinition;
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.model.Commands;
 import io.systole.model.LenientParser;
 import io.systole.model.NameList;
@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 /// Each kind of remedy, with its words and its commands. A stream is empty where no command would take the name. Outside
 /// this package they are proposals for [Advisor#check].
 public final class Remedies {
-    private final Configured configured;
+    private final ConfiguredIds configured;
 
-    Remedies(Configured configured) {
+    Remedies(ConfiguredIds configured) {
         this.configured = configured;
     }
 
@@ -301,7 +301,7 @@ public final class Remedies {
         return configured.resources().top(resource).map(ResourceDefinition::id).stream()
                 .flatMap(top -> {
                     boolean promotes = role == Role.PROMOTED;
-                    String id = Edit.id(top + (promotes ? "-promoted-on-" : "-on-") + node);
+                    String id = TreeEdit.id(top + (promotes ? "-promoted-on-" : "-on-") + node);
                     if (configured.constraint(id).isPresent()) return Stream.empty();
                     String xml =
                             "<rsc_location id=\"%s\" rsc=\"%s\" node=\"%s\" score=\"%s\" role=\"%s\"/>"

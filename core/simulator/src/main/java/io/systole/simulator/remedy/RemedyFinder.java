@@ -33,7 +33,7 @@ final class RemedyFinder {
     /// Is outweighed by the usual stickiness.
     private static final int MILD_PREFERENCE = 50;
 
-    private final Configured configured;
+    private final ConfiguredIds configured;
     private final Remedies remedies;
     private final PlacementRemedies placement;
     private final Explanation plan;
@@ -42,7 +42,7 @@ final class RemedyFinder {
     private final Set<NodeName> given;
 
     /// @param given nodes whose drain or loss is the premise of the question: to undo that is no answer
-    RemedyFinder(Configured configured, Schedule schedule, Goal goal, Set<NodeName> given) {
+    RemedyFinder(ConfiguredIds configured, Schedule schedule, Goal goal, Set<NodeName> given) {
         this.configured = configured;
         this.remedies = new Remedies(configured);
         this.plan = schedule.explanation();

@@ -74,7 +74,7 @@ class AuditTest {
                         .last()
                         .input()
                         .cib();
-        var events = new EventTrials(atRest, PRESENT);
+        var events = new EventSimulator(atRest, PRESENT);
 
         // Room is made for app only when db has some.
         assertTrue(
@@ -150,7 +150,7 @@ class AuditTest {
     void exactlyTheReportedInterruptionsHappen(String name) throws IOException {
         Cib cib = example(name);
         Set<String> cloned = cloned(cib);
-        for (Trial trial : Audit.of(cib, PRESENT, ONE_BY_ONE).trials()) {
+        for (EventImpact trial : Audit.of(cib, PRESENT, ONE_BY_ONE).trials()) {
             if (trial.event() == HostScenario.RETURNED) continue;
             var reported = names(trial.outages(), trial);
             var stopped = stopped(cib, trial);
@@ -173,7 +173,7 @@ class AuditTest {
     }
 
     /// Leaves out resources on a lost host, which need no stop.
-    private static Set<String> names(List<Outage> outages, Trial trial) {
+    private static Set<String> names(List<Outage> outages, EventImpact trial) {
         var names = new TreeSet<String>();
         for (Outage outage : outages)
             if (trial.event() == HostScenario.DRAINED || !outage.from().equals(trial.host()))
@@ -181,7 +181,7 @@ class AuditTest {
         return names;
     }
 
-    private static Set<String> stopped(Cib cib, Trial trial) {
+    private static Set<String> stopped(Cib cib, EventImpact trial) {
         var report =
                 Simulation.play(
                         new SimulationRequest(
@@ -210,7 +210,7 @@ class AuditTest {
     @ValueSource(strings = {"audit/database", "office/cib"})
     void everyRemedyAvoidsInterruptions(String name) throws IOException {
         Cib cib = example(name);
-        var events = new EventTrials(cib, PRESENT);
+        var events = new EventSimulator(cib, PRESENT);
         for (AuditFinding finding : Audit.of(cib, PRESENT, ONE_BY_ONE).findings())
             for (AuditFinding.Tried tried : finding.remedy().stream().toList()) {
                 int before =
@@ -229,14 +229,14 @@ class AuditTest {
                                                                     PRESENT,
                                                                     Policy.PACEMAKER,
                                                                     false));
-                                    return new EventTrials(changed.cib(), PRESENT)
+                                    return new EventSimulator(changed.cib(), PRESENT)
                                             .play(host, finding.event(), changed.policy());
                                 });
                 assertTrue(after < before, tried.fix().command());
             }
     }
 
-    private static int surprises(AuditFinding finding, Function<NodeName, Trial> simulate) {
+    private static int surprises(AuditFinding finding, Function<NodeName, EventImpact> simulate) {
         return finding.hosts().stream()
                 .map(simulate)
                 .mapToInt(trial -> trial.surprises().size())

@@ -1,8 +1,8 @@
 package io.systole.transition.xml;
 
-import io.systole.transition.GraphPicture;
-import io.systole.transition.GraphPicture.Arrow;
-import io.systole.transition.GraphPicture.Box;
+import io.systole.transition.GraphDiagram;
+import io.systole.transition.GraphDiagram.Arrow;
+import io.systole.transition.GraphDiagram.Box;
 
 /// Writes the diagram of a transition in the language of Graphviz.
 ///
@@ -12,12 +12,12 @@ public final class DotText {
     private DotText() {}
 
     /// @param everything also draws steps that are not needed or not managed
-    public static String write(GraphPicture picture, boolean everything) {
+    public static String write(GraphDiagram picture, boolean everything) {
         return write(picture, everything, false);
     }
 
     /// @param numbered adds step ids to the names, to tell equal names apart
-    public static String write(GraphPicture picture, boolean everything, boolean numbered) {
+    public static String write(GraphDiagram picture, boolean everything, boolean numbered) {
         var out = new StringBuilder(1024).append(" digraph \"g\" {\n");
         for (Box box : picture.boxes()) {
             if (!box.shown() && !everything) continue;
@@ -46,14 +46,14 @@ public final class DotText {
         return numbered ? "\"" + name + " (" + id + ")\"" : "\"" + name + "\"";
     }
 
-    private static String style(GraphPicture.Look look) {
+    private static String style(GraphDiagram.Look look) {
         return switch (look) {
             case DONE -> "bold";
             case UNMANAGED, OPTIONAL, BLOCKED -> "dashed";
         };
     }
 
-    private static String color(GraphPicture.Look look) {
+    private static String color(GraphDiagram.Look look) {
         return switch (look) {
             case DONE -> "green";
             case OPTIONAL -> "blue";
@@ -62,7 +62,7 @@ public final class DotText {
     }
 
     private static String font(Box box) {
-        if (box.look() == GraphPicture.Look.UNMANAGED) return "purple";
+        if (box.look() == GraphDiagram.Look.UNMANAGED) return "purple";
         return box.pseudo() ? "orange" : "black";
     }
 }

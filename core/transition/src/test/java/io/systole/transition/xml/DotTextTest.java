@@ -2,16 +2,16 @@ package io.systole.transition.xml;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.transition.GraphPicture;
-import io.systole.transition.GraphPicture.Arrow;
-import io.systole.transition.GraphPicture.Box;
-import io.systole.transition.GraphPicture.Look;
+import io.systole.transition.GraphDiagram;
+import io.systole.transition.GraphDiagram.Arrow;
+import io.systole.transition.GraphDiagram.Box;
+import io.systole.transition.GraphDiagram.Look;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DotTextTest {
-    private static final GraphPicture PICTURE =
-            new GraphPicture(
+    private static final GraphDiagram PICTURE =
+            new GraphDiagram(
                     List.of(
                             new Box(1, "web_start_0 xen1", Look.DONE, false, true),
                             new Box(2, "all_running_0", Look.BLOCKED, true, true),

@@ -2,8 +2,8 @@ package io.systole.http.api;
 
 import io.systole.control.Cluster;
 import io.systole.control.execution.OperatedCluster;
-import io.systole.control.history.PastDocuments;
-import io.systole.http.api.Answer.Text;
+import io.systole.control.history.PastCibs;
+import io.systole.http.api.ApiResponse.Text;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
@@ -22,17 +22,17 @@ public final class Api {
     public static List<Route> routes(
             Cluster cluster,
             ClusterFeed feed,
-            PastDocuments past,
-            Questions questions,
+            PastCibs past,
+            QueryExecutor questions,
             Users users,
             Supplier<Optional<NodeName>> host,
             Function<User, OperatedCluster> operated) {
-        var changes = new Changes(operated, feed, questions);
+        var changes = new RequestSubmitter(operated, feed, questions);
         var former = new PastConfigurationRoutes(feed, past, questions, changes);
         var routes = new ArrayList<Route>();
         routes.addAll(StateRoutes.of(feed));
         routes.addAll(SessionRoutes.of(users, host));
-        routes.addAll(new QuestionRoutes(cluster, feed, questions, former::restoring).routes());
+        routes.addAll(new QueryRoutes(cluster, feed, questions, former::restoring).routes());
         routes.add(OutputRoutes.of(feed, operated, questions));
         routes.addAll(new DrainRoutes(feed, changes).routes());
         routes.addAll(BalanceRoutes.of(feed, changes, questions));

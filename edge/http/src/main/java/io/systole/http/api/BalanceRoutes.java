@@ -4,7 +4,7 @@ import io.systole.control.balance.BalanceMove;
 import io.systole.control.balance.BalancePlan;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.view.ClusterView;
-import io.systole.http.api.Answer.Data;
+import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Set;
 final class BalanceRoutes {
     private BalanceRoutes() {}
 
-    static List<Route> of(ClusterFeed feed, Changes changes, Questions questions) {
+    static List<Route> of(ClusterFeed feed, RequestSubmitter changes, QueryExecutor questions) {
         return List.of(
                 Route.get(
                         "/v1/balance",
@@ -29,7 +29,7 @@ final class BalanceRoutes {
                         call -> move(call, feed, changes, questions)));
     }
 
-    private static Data<BalancePlan> plan(ClusterView view, Questions questions)
+    private static Data<BalancePlan> plan(ClusterView view, QueryExecutor questions)
             throws InterruptedException {
         return questions.ask(
                 view.document(),
@@ -37,20 +37,22 @@ final class BalanceRoutes {
                 () -> BalancePlan.of(view, BalancePlan.MOST_MOVES, Set.of()));
     }
 
-    private static Answer move(Call call, ClusterFeed feed, Changes changes, Questions questions)
+    private static ApiResponse move(
+            ApiRequest call, ClusterFeed feed, RequestSubmitter changes, QueryExecutor questions)
             throws InterruptedException {
         BalancePlan plan =
                 questions.work(() -> BalancePlan.of(ClusterView.of(feed.present()), 1, Set.of()));
         BalanceMove move =
                 plan.moves().stream()
                         .findFirst()
-                        .orElseThrow(() -> Changes.refusal(String.join(" ", plan.lines())));
+                        .orElseThrow(
+                                () -> RequestSubmitter.refusal(String.join(" ", plan.lines())));
         changes.make(
                 call,
                 move.request(),
-                Changes.Outages.REFUSED,
+                RequestSubmitter.Outages.REFUSED,
                 Optional.of(move.reason(call.reason())));
-        return new Answer.Accepted(
+        return new ApiResponse.Accepted(
                 "/v1/resources/"
                         + ResourceSettings.primitives(feed.latest().document(), move.resource())
                                 .getFirst());

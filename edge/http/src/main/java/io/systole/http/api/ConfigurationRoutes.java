@@ -1,16 +1,16 @@
 package io.systole.http.api;
 
 import io.systole.cib.Problem;
-import io.systole.cib.check.DocumentChecks;
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
+import io.systole.cib.validation.CibValidator;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.Cluster;
-import io.systole.control.edit.CibDocument;
-import io.systole.control.secret.MaskedDocument;
-import io.systole.http.api.Answer.Done;
-import io.systole.http.api.Answer.Text;
+import io.systole.control.edit.CibValues;
+import io.systole.control.secret.CibMasking;
+import io.systole.http.api.ApiResponse.Done;
+import io.systole.http.api.ApiResponse.Text;
 import io.systole.http.api.Route.Access;
 import io.systole.http.api.Route.Content;
 import io.systole.http.api.Route.Verb;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 record ConfigurationRoutes(
         Cluster cluster,
         ClusterFeed feed,
-        Questions questions,
+        QueryExecutor questions,
         Function<String, Optional<Element>> past) {
     private static final String XML = "application/xml";
     private static final String TAG = "ETag";
@@ -59,13 +59,12 @@ record ConfigurationRoutes(
                         .with(Route.SECRETS));
     }
 
-    private Answer document(Call call) throws InterruptedException {
+    private ApiResponse document(ApiRequest call) throws InterruptedException {
         var now = feed.present();
         Element shown =
                 switch (call.disclosure()) {
                     case SHOWN -> now.document();
-                    case MASKED ->
-                            questions.work(() -> MaskedDocument.of(now.document(), now.now()));
+                    case MASKED -> questions.work(() -> CibMasking.of(now.document(), now.now()));
                 };
         return new Text(
                 XML,
@@ -77,7 +76,7 @@ record ConfigurationRoutes(
                         now.now().toString()));
     }
 
-    private Answer configuration(Call call) {
+    private ApiResponse configuration(ApiRequest call) {
         Element document = cluster.document();
         return new Text(
                 XML,
@@ -95,7 +94,7 @@ record ConfigurationRoutes(
         return '"' + tag + '"';
     }
 
-    private Answer replace(Call call) {
+    private ApiResponse replace(ApiRequest call) {
         Element basis = cluster.document();
         String expected =
                 call.header("If-Match")
@@ -109,11 +108,11 @@ record ConfigurationRoutes(
         Element given = unmasked(read(call.body(), basis), basis);
         Element changed =
                 call.reason()
-                        .map(reason -> CibDocument.withOption(given, CibDocument.REASON, reason))
+                        .map(reason -> CibValues.withOption(given, CibValues.REASON, reason))
                         .orElse(given);
         Optional<String> refusal = cluster.change(basis, changed, call.user().name());
         if (refusal.isEmpty()) {
-            Changes.log(call, "PUT /v1/configuration");
+            RequestSubmitter.log(call, "PUT /v1/configuration");
             return new Done();
         }
         if (!tag(cluster.document()).equals(expected)) throw outdated();
@@ -121,9 +120,9 @@ record ConfigurationRoutes(
     }
 
     private Element unmasked(Element given, Element basis) {
-        return switch (MaskedDocument.unmasked(given, basis, past)) {
-            case MaskedDocument.Unmasked.Whole(var document) -> document;
-            case MaskedDocument.Unmasked.Unknown(var ids) ->
+        return switch (CibMasking.unmasked(given, basis, past)) {
+            case CibMasking.Unmasked.Whole(var document) -> document;
+            case CibMasking.Unmasked.Unknown(var ids) ->
                     throw Refusal.of(
                             422,
                             "The configuration can't be used",
@@ -160,7 +159,7 @@ record ConfigurationRoutes(
     }
 
     private static List<Problem> errors(Element document) {
-        return DocumentChecks.check(document, "configuration").stream()
+        return CibValidator.check(document, "configuration").stream()
                 .filter(Problem::isError)
                 .toList();
     }

@@ -4,15 +4,15 @@ import io.systole.cib.document.Element;
 import io.systole.control.request.Depend;
 import io.systole.control.request.Request;
 import io.systole.control.request.Separate;
-import io.systole.control.text.Names;
-import io.systole.http.api.Answer.Accepted;
-import io.systole.http.api.Changes.Outages;
+import io.systole.control.text.NameLookup;
+import io.systole.http.api.ApiResponse.Accepted;
+import io.systole.http.api.RequestSubmitter.Outages;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
 import java.util.List;
 
 /// Changes of the constraints between resources.
-record DependencyRoutes(ClusterFeed feed, Changes changes) {
+record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private static final String DEPENDENCIES = "/v1/dependencies";
     private static final String SEPARATIONS = "/v1/separations";
     private static final String ACCEPT = "acceptOutages";
@@ -54,39 +54,41 @@ record DependencyRoutes(ClusterFeed feed, Changes changes) {
     /// @param status of the answer if a name is not known
     static Depend dependency(
             int status, Element document, String vm, String on, Depend.Variant variant) {
-        List<String> known = Names.startable(document);
+        List<String> known = NameLookup.startable(document);
         return new Depend(
-                Known.name(status, "VM", vm, known), Known.name(status, "VM", on, known), variant);
+                NameValidator.name(status, "VM", vm, known),
+                NameValidator.name(status, "VM", on, known),
+                variant);
     }
 
     static Separate separation(
             int status, Element document, List<String> vms, Separate.Variant variant) {
-        List<String> known = Names.movable(document);
+        List<String> known = NameLookup.movable(document);
         var request = new Separate(vms, variant);
         if (request.misuse().isPresent()) throw Refusal.malformed(request.misuse().get());
-        for (String vm : request.resources()) Known.name(status, "VM", vm, known);
+        for (String vm : request.resources()) NameValidator.name(status, "VM", vm, known);
         return request;
     }
 
-    private Answer add(Call call, NewDependency it) throws InterruptedException {
+    private ApiResponse add(ApiRequest call, NewDependency it) throws InterruptedException {
         var variant = it.startOnly() ? Depend.Variant.START_ONLY : Depend.Variant.FULL;
         return make(
                 call, dependency(422, document(), it.vm(), it.on(), variant), it.acceptOutages());
     }
 
-    private Answer removeDependency(Call call) throws InterruptedException {
+    private ApiResponse removeDependency(ApiRequest call) throws InterruptedException {
         return make(
                 call,
                 dependency(404, document(), call.part("vm"), call.part("on"), Depend.Variant.NONE),
                 call.isSet(ACCEPT));
     }
 
-    private Answer separate(Call call, NewSeparation it) throws InterruptedException {
+    private ApiResponse separate(ApiRequest call, NewSeparation it) throws InterruptedException {
         var variant = it.always() ? Separate.Variant.ALWAYS : Separate.Variant.IF_POSSIBLE;
         return make(call, separation(422, document(), it.vms(), variant), it.acceptOutages());
     }
 
-    private Answer removeSeparation(Call call) throws InterruptedException {
+    private ApiResponse removeSeparation(ApiRequest call) throws InterruptedException {
         List<String> vms = List.of(call.part("vms").split(",", -1));
         return make(
                 call, separation(404, document(), vms, Separate.Variant.NONE), call.isSet(ACCEPT));
@@ -96,7 +98,7 @@ record DependencyRoutes(ClusterFeed feed, Changes changes) {
         return feed.latest().document();
     }
 
-    private Answer make(Call call, Request request, boolean acceptsOutages)
+    private ApiResponse make(ApiRequest call, Request request, boolean acceptsOutages)
             throws InterruptedException {
         changes.make(call, request, Outages.accepted(acceptsOutages));
         return new Accepted(DEPENDENCIES);

@@ -2,9 +2,9 @@ package io.systole.http.api;
 
 import io.systole.control.request.Request;
 import io.systole.control.status.HostStatus;
-import io.systole.http.api.Answer.Accepted;
-import io.systole.http.api.Answer.Data;
-import io.systole.http.api.Changes.Outages;
+import io.systole.http.api.ApiResponse.Accepted;
+import io.systole.http.api.ApiResponse.Data;
+import io.systole.http.api.RequestSubmitter.Outages;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.http.feed.Event;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Drains: hosts are emptied, and refilled.
-record DrainRoutes(ClusterFeed feed, Changes changes) {
+record DrainRoutes(ClusterFeed feed, RequestSubmitter changes) {
     /// @param acceptOutages else a drain that would interrupt something or override a pin is refused
     /// @param partly        else a drain that can't empty its hosts is refused
     public record NewDrain(
@@ -41,8 +41,8 @@ record DrainRoutes(ClusterFeed feed, Changes changes) {
                         .with("stay", "acceptOutages", Route.FORCE));
     }
 
-    private Answer drain(Call call, NewDrain wanted) throws InterruptedException {
-        List<NodeName> hosts = Known.hosts(feed.latest().document(), wanted.hosts());
+    private ApiResponse drain(ApiRequest call, NewDrain wanted) throws InterruptedException {
+        List<NodeName> hosts = NameValidator.hosts(feed.latest().document(), wanted.hosts());
         if (hosts.isEmpty())
             throw Refusal.of(422, "No host", "'hosts' is empty.", "Name at least one host.");
         changes.make(
@@ -53,7 +53,7 @@ record DrainRoutes(ClusterFeed feed, Changes changes) {
     }
 
     private Event.Drain drain(String name) {
-        NodeName host = Known.host(feed.latest().document(), name);
+        NodeName host = NameValidator.host(feed.latest().document(), name);
         HostStatus status =
                 feed.latest().status().hosts().stream()
                         .filter(it -> it.name().equals(host))
@@ -62,8 +62,8 @@ record DrainRoutes(ClusterFeed feed, Changes changes) {
         return new Event.Drain(host, status.state(), status.drain());
     }
 
-    private Answer undrain(Call call) throws InterruptedException {
-        NodeName host = Known.host(feed.latest().document(), call.part("host"));
+    private ApiResponse undrain(ApiRequest call) throws InterruptedException {
+        NodeName host = NameValidator.host(feed.latest().document(), call.part("host"));
         changes.make(
                 call,
                 new Request.UndrainHosts(List.of(host), call.isSet("stay")),

@@ -8,8 +8,8 @@ import io.systole.control.report.Reported;
 import io.systole.control.status.HostFencing;
 import io.systole.control.view.FenceDevices;
 import io.systole.control.view.Snapshot;
-import io.systole.http.api.Answer.Accepted;
-import io.systole.http.api.Answer.Data;
+import io.systole.http.api.ApiResponse.Accepted;
+import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;
@@ -94,14 +94,15 @@ record FencingRoutes(Cluster cluster, ClusterFeed feed) {
                 past.whyUnknown());
     }
 
-    private Answer fence(Call call, NewFencing wanted) {
-        NodeName host = Known.hosts(feed.latest().document(), List.of(wanted.host())).getFirst();
+    private ApiResponse fence(ApiRequest call, NewFencing wanted) {
+        NodeName host =
+                NameValidator.hosts(feed.latest().document(), List.of(wanted.host())).getFirst();
         FenceAction action =
                 switch (wanted.action()) {
                     case REBOOT -> FenceAction.REBOOT;
                     case OFF -> FenceAction.OFF;
                 };
-        Changes.log(call, "systole fence " + host);
+        RequestSubmitter.log(call, "systole fence " + host);
         var answer =
                 new CompletableFuture<Optional<String>>()
                         .completeOnTimeout(Optional.empty(), REFUSAL_SECONDS, TimeUnit.SECONDS);
@@ -114,14 +115,14 @@ record FencingRoutes(Cluster cluster, ClusterFeed feed) {
                                 feed.announce(
                                         "%s could not be fenced: %s.".formatted(host, reason)));
                 });
-        Changes.check(answer.join());
+        RequestSubmitter.check(answer.join());
         return new Accepted(PATH);
     }
 
-    private Answer confirm(Call call) {
-        NodeName host = Known.host(feed.latest().document(), call.part("host"));
-        Changes.check(cluster.confirmOff(host));
-        Changes.log(call, "systole fence confirm " + host);
+    private ApiResponse confirm(ApiRequest call) {
+        NodeName host = NameValidator.host(feed.latest().document(), call.part("host"));
+        RequestSubmitter.check(cluster.confirmOff(host));
+        RequestSubmitter.log(call, "systole fence confirm " + host);
         return new Accepted(PATH);
     }
 }

@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.Downtime;
@@ -12,11 +12,11 @@ import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.FalseAlarm;
 import io.systole.control.history.FollowedDisks;
 import io.systole.control.history.HostEvent;
+import io.systole.control.history.PastCibs;
 import io.systole.control.history.PastDecision;
-import io.systole.control.history.PastDocuments;
 import io.systole.control.history.PastDrain;
 import io.systole.control.secret.Disclosure;
-import io.systole.http.api.Answer.Data;
+import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.http.feed.Decision;
 import io.systole.http.feed.Move;
@@ -34,7 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// What moved in the past, and why.
-record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) {
+record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
     private static final int USUAL_LIMIT = 50;
     private static final int HIGHEST_LIMIT = 500;
 
@@ -114,7 +114,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
 
     // ---- Moves.
 
-    private Data<Moves> moves(Call call) throws InterruptedException {
+    private Data<Moves> moves(ApiRequest call) throws InterruptedException {
         Instant until = time(call, "until").orElseGet(() -> feed.present().now());
         Instant from = time(call, "from").orElseGet(() -> until.minus(Duration.ofDays(1)));
         if (from.isAfter(until)) throw Refusal.malformed("'from' is later than 'until'.");
@@ -139,7 +139,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
     private static Map<String, NodeName> places(Element document) {
         var places = new TreeMap<String, NodeName>();
         var single = CibReader.understand(document).resources().single();
-        for (NodeName host : CibDocument.hosts(document).keySet())
+        for (NodeName host : CibValues.hosts(document).keySet())
             for (String resource : ActiveOnHost.on(document, host))
                 if (single.contains(resource)) places.putIfAbsent(resource, host);
         return places;
@@ -147,7 +147,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
 
     // ---- Decisions.
 
-    private Data<Decisions> decisions(Call call) throws InterruptedException {
+    private Data<Decisions> decisions(ApiRequest call) throws InterruptedException {
         Optional<Instant> before = time(call, "before");
         int limit = limit(call);
         return questions.ask(
@@ -173,7 +173,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
                 history.timeline().drains());
     }
 
-    private Data<Explained> decision(Call call) throws InterruptedException {
+    private Data<Explained> decision(ApiRequest call) throws InterruptedException {
         String number = call.part("number");
         Disclosure disclosure = call.disclosure();
         return questions.ask(
@@ -213,12 +213,12 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
         return history;
     }
 
-    private Answer journal(Call call) {
+    private ApiResponse journal(ApiRequest call) {
         Instant until = time(call, "until").orElseGet(() -> feed.present().now());
         Instant from = time(call, "from").orElseGet(() -> until.minus(Duration.ofDays(1)));
         Disclosure disclosure =
                 call.user().name().equals(User.DAEMON) ? Disclosure.SHOWN : call.disclosure();
-        return new Answer.Bytes(out -> past.copy(from, until, disclosure, out));
+        return new ApiResponse.Bytes(out -> past.copy(from, until, disclosure, out));
     }
 
     // ---- The documents.
@@ -245,7 +245,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
 
     // ---- The queries.
 
-    static Optional<Instant> time(Call call, String name) {
+    static Optional<Instant> time(ApiRequest call, String name) {
         return call.query(name)
                 .map(text -> {
                     try {
@@ -257,7 +257,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
                 });
     }
 
-    private static int limit(Call call) {
+    private static int limit(ApiRequest call) {
         String text = call.query("limit").orElse("");
         if (text.isEmpty()) return USUAL_LIMIT;
         if (text.matches("\\d{1,3}")) return Math.clamp(Integer.parseInt(text), 1, HIGHEST_LIMIT);

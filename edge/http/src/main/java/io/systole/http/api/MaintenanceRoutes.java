@@ -6,16 +6,16 @@ import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.MaintenanceRequests.Action;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.plan.RunPlan;
-import io.systole.control.report.RunCommand;
+import io.systole.control.report.RunCommandState;
 import io.systole.control.request.Request;
 import io.systole.control.text.MaintenanceText;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.MaintenanceRun.State;
-import io.systole.control.workflow.RunTerms;
-import io.systole.http.api.Answer.Accepted;
-import io.systole.http.api.Answer.Data;
-import io.systole.http.api.Changes.Outages;
+import io.systole.control.workflow.RunOptions;
+import io.systole.http.api.ApiResponse.Accepted;
+import io.systole.http.api.ApiResponse.Data;
+import io.systole.http.api.RequestSubmitter.Outages;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;
@@ -27,17 +27,17 @@ import java.util.function.Function;
 
 /// Maintenance runs: one host after the other is emptied, worked on and refilled.
 record MaintenanceRoutes(
-        ClusterFeed feed, Changes changes, Function<User, OperatedCluster> operated) {
+        ClusterFeed feed, RequestSubmitter changes, Function<User, OperatedCluster> operated) {
     private static final String PATH = "/v1/maintenance";
     private static final String ACCEPT = "acceptOutages";
-    private static final RunTerms NO_TERMS = new RunTerms(false, false, false);
+    private static final RunOptions NO_TERMS = new RunOptions(false, false, false);
 
     /// @param asPlanned the run pauses before an interruption that its plan does not have now
     public record NewRun(List<String> hosts, boolean asPlanned) {}
 
     public record Lease(boolean held) {}
 
-    public record Command(RunCommand state) {}
+    public record Command(RunCommandState state) {}
 
     public enum Progress {
         NONE,
@@ -75,7 +75,7 @@ record MaintenanceRoutes(
                                             state,
                                             MaintenanceRun.remarks(cluster, host),
                                             MaintenanceRun.rebootBegan(document, host))));
-            RunTerms terms = RunTerms.of(document);
+            RunOptions terms = RunOptions.of(document);
             return new Run(
                     progress(hosts),
                     List.copyOf(hosts),
@@ -131,22 +131,22 @@ record MaintenanceRoutes(
                         this::worked));
     }
 
-    private Cluster cluster(Call call) {
+    private Cluster cluster(ApiRequest call) {
         return operated.apply(call.user()).cluster();
     }
 
-    private Snapshot present(Call call) {
+    private Snapshot present(ApiRequest call) {
         return feed.present().with(cluster(call).reports());
     }
 
-    private Answer lease(Call call, Lease wanted) {
+    private ApiResponse lease(ApiRequest call, Lease wanted) {
         if (!cluster(call).leaseRun(wanted.held()))
-            throw Changes.refusal("The cluster can't note the lease.");
+            throw RequestSubmitter.refusal("The cluster can't note the lease.");
         return new Accepted(PATH + "/command");
     }
 
-    private Answer begin(Call call, NewRun wanted) throws InterruptedException {
-        List<NodeName> hosts = Known.hosts(feed.latest().document(), wanted.hosts());
+    private ApiResponse begin(ApiRequest call, NewRun wanted) throws InterruptedException {
+        List<NodeName> hosts = NameValidator.hosts(feed.latest().document(), wanted.hosts());
         if (hosts.isEmpty())
             throw Refusal.of(422, "No host", "'hosts' is empty.", "Name at least one host.");
         RunPlan plan = changes.checkRun(call, hosts);
@@ -160,7 +160,7 @@ record MaintenanceRoutes(
         return new Accepted(PATH);
     }
 
-    private Answer resume(Call call) throws InterruptedException {
+    private ApiResponse resume(ApiRequest call) throws InterruptedException {
         Optional<RunPlan> accepted =
                 call.isSet(ACCEPT)
                         ? Optional.of(changes.planRest(present(call)))
@@ -185,31 +185,34 @@ record MaintenanceRoutes(
     }
 
     private void request(
-            Call call, String words, Function<MaintenanceRequests, Optional<String>> request) {
+            ApiRequest call,
+            String words,
+            Function<MaintenanceRequests, Optional<String>> request) {
         var requests = new MaintenanceRequests(operated.apply(call.user()), call.reason());
-        Changes.check(request.apply(requests));
-        Changes.log(call, "systole maintenance " + words);
+        RequestSubmitter.check(request.apply(requests));
+        RequestSubmitter.log(call, "systole maintenance " + words);
     }
 
     /// The run continues when the host is back in service.
-    private Answer worked(Call call) throws InterruptedException {
+    private ApiResponse worked(ApiRequest call) throws InterruptedException {
         Optional<NodeName> host =
                 MaintenanceRun.of(feed.present().document()).entrySet().stream()
                         .filter(it -> it.getValue() == State.WORKING)
                         .map(it -> it.getKey())
                         .findFirst();
         Snapshot now = present(call);
-        Changes.check(
-                host.filter(it -> RunTerms.lacksReboot(now, it))
+        RequestSubmitter.check(
+                host.filter(it -> RunOptions.lacksReboot(now, it))
                         .map(it ->
                                 "%s has not rebooted, as the run asks. To continue: %s. To skip the host: systole maintenance skip"
-                                        .formatted(it, RunTerms.of(now.document()).resumption())));
+                                        .formatted(
+                                                it, RunOptions.of(now.document()).resumption())));
         changes.make(
                 call,
                 new Request.UndrainHosts(
                         List.of(
-                                host.orElseThrow(
-                                        () -> Changes.refusal("No host is being worked on."))),
+                                host.orElseThrow(() ->
+                                        RequestSubmitter.refusal("No host is being worked on."))),
                         false),
                 Outages.ACCEPTED);
         return new Accepted(PATH);

@@ -18,7 +18,7 @@ final class Metrics {
 
     private Metrics() {}
 
-    static String of(ClusterFeed feed, Questions questions) {
+    static String of(ClusterFeed feed, QueryExecutor questions) {
         ClusterStatus status = feed.latest().status();
         var metrics = new Metrics();
         metrics.add(

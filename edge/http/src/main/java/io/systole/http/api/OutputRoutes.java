@@ -1,11 +1,11 @@
 package io.systole.http.api;
 
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.output.Query;
 import io.systole.http.client.OutputRequest;
 import io.systole.http.feed.ClusterFeed;
-import io.systole.http.feed.Picture;
+import io.systole.http.feed.FeedSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.Function;
@@ -17,13 +17,13 @@ final class OutputRoutes {
     private OutputRoutes() {}
 
     static Route of(
-            ClusterFeed feed, Function<User, OperatedCluster> operated, Questions questions) {
+            ClusterFeed feed, Function<User, OperatedCluster> operated, QueryExecutor questions) {
         return Route.getText(
                         OutputRequest.PATH,
                         TYPE,
                         "What `systole status`, `why` or `why-not` prints",
                         call -> {
-                            Picture latest = feed.latest();
+                            FeedSnapshot latest = feed.latest();
                             return output(
                                     call,
                                     operated.apply(call.user())
@@ -33,7 +33,8 @@ final class OutputRoutes {
                 .with(OutputRequest.PARAMETERS.toArray(String[]::new));
     }
 
-    private static Answer output(Call call, OperatedCluster cluster, Questions questions)
+    private static ApiResponse output(
+            ApiRequest call, OperatedCluster cluster, QueryExecutor questions)
             throws InterruptedException {
         OutputRequest request =
                 OutputRequest.parse(call::query)
@@ -46,7 +47,7 @@ final class OutputRoutes {
         // Names need not be those of this very moment.
         boolean isCurrent =
                 request.query() instanceof Query.KnownNames || cluster.cluster().confirmState();
-        if (!isCurrent || !CibDocument.isAnyHostOnline(cluster.document()))
+        if (!isCurrent || !CibValues.isAnyHostOnline(cluster.document()))
             throw Refusal.of(
                     409,
                     "Not up to date",
@@ -62,7 +63,7 @@ final class OutputRoutes {
                     return request.answer(cluster);
                 });
         // By the length the client can tell an answer that was cut off.
-        return new Answer.Text(
+        return new ApiResponse.Text(
                 TYPE,
                 text,
                 Map.of(

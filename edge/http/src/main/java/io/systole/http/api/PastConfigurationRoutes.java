@@ -5,13 +5,13 @@ import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
-import io.systole.control.history.PastDocuments;
+import io.systole.control.history.PastCibs;
 import io.systole.control.request.Request;
 import io.systole.control.request.RestoreConfiguration;
+import io.systole.control.secret.CibMasking;
 import io.systole.control.secret.Disclosure;
-import io.systole.control.secret.MaskedDocument;
-import io.systole.http.api.Answer.Data;
-import io.systole.http.api.Answer.Text;
+import io.systole.http.api.ApiResponse.Data;
+import io.systole.http.api.ApiResponse.Text;
 import io.systole.http.feed.ClusterFeed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /// How the configuration has changed.
 record PastConfigurationRoutes(
-        ClusterFeed feed, PastDocuments past, Questions questions, Changes changes) {
+        ClusterFeed feed, PastCibs past, QueryExecutor questions, RequestSubmitter changes) {
     private static final String PATH = "/v1/configurations";
     private static final String XML = "application/xml";
     private static final String ACCEPT = "acceptOutages";
@@ -56,11 +56,11 @@ record PastConfigurationRoutes(
                         .with(ACCEPT));
     }
 
-    private Answer rollBack(Call call) throws InterruptedException {
+    private ApiResponse rollBack(ApiRequest call) throws InterruptedException {
         String number = call.part("number");
         Request request = questions.work(() -> restoring(number, feed.present().document()));
-        changes.make(call, request, Changes.Outages.accepted(call.isSet(ACCEPT)));
-        return new Answer.Accepted(PATH);
+        changes.make(call, request, RequestSubmitter.Outages.accepted(call.isSet(ACCEPT)));
+        return new ApiResponse.Accepted(PATH);
     }
 
     Request restoring(String number, Element present) {
@@ -77,7 +77,7 @@ record PastConfigurationRoutes(
                                 PATH + " lists them."));
     }
 
-    private Data<Configurations> configurations(Call call) throws InterruptedException {
+    private Data<Configurations> configurations(ApiRequest call) throws InterruptedException {
         Optional<Instant> from = HistoryRoutes.time(call, "from");
         Disclosure disclosure = call.disclosure();
         return questions.ask(
@@ -86,7 +86,7 @@ record PastConfigurationRoutes(
                 () -> new Configurations(read(from, disclosure).changes()));
     }
 
-    private Answer configuration(Call call) throws InterruptedException {
+    private ApiResponse configuration(ApiRequest call) throws InterruptedException {
         String number = call.part("number");
         Element document = questions.work(() -> known(number));
         return new Text(XML, xml(document, feed.present().document(), call.disclosure()), Map.of());
@@ -99,7 +99,7 @@ record PastConfigurationRoutes(
                 switch (disclosure) {
                     case SHOWN -> document.child("configuration").orElseThrow();
                     case MASKED ->
-                            MaskedDocument.configuration(
+                            CibMasking.configuration(
                                     document,
                                     version.adminEpoch() + "." + version.epoch(),
                                     present);

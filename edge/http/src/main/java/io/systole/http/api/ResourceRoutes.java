@@ -2,8 +2,8 @@ package io.systole.http.api;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
+import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceRelease;
-import io.systole.control.edit.Wish;
 import io.systole.control.request.AvoidResource;
 import io.systole.control.request.BestHost;
 import io.systole.control.request.CancelMigration;
@@ -17,12 +17,12 @@ import io.systole.control.request.RestartResource;
 import io.systole.control.request.StartResource;
 import io.systole.control.request.StopResource;
 import io.systole.control.request.UnpinResource;
-import io.systole.control.text.Names;
-import io.systole.http.api.Answer.Accepted;
-import io.systole.http.api.Changes.Outages;
+import io.systole.control.text.NameLookup;
+import io.systole.http.api.ApiResponse.Accepted;
+import io.systole.http.api.RequestSubmitter.Outages;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
-import io.systole.http.feed.Picture;
+import io.systole.http.feed.FeedSnapshot;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +30,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Changes of single resources.
-record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questions questions) {
+record ResourceRoutes(
+        Cluster cluster, ClusterFeed feed, RequestSubmitter changes, QueryExecutor questions) {
     private static final String RESOURCE = "/v1/resources/";
     private static final String WISH = "/v1/wishes/{vm}";
     private static final String ACCEPT = "acceptOutages";
@@ -46,7 +47,7 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
     public record NewMove(String vm, Optional<String> to, Manner how, boolean acceptOutages) {}
 
     /// @param until when it ends by itself
-    public record NewWish(Wish.Kind kind, String host, Optional<Instant> until) {}
+    public record NewPin(PlacementPin.Kind kind, String host, Optional<Instant> until) {}
 
     List<Route> routes() {
         return List.of(
@@ -76,7 +77,7 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
                 Route.change(
                                 Verb.PUT,
                                 WISH,
-                                NewWish.class,
+                                NewPin.class,
                                 "Keep a VM on a host, or away from it",
                                 this::wish)
                         .with(ACCEPT),
@@ -85,13 +86,13 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
     }
 
     private static String movable(int status, Element document, String name) {
-        return Known.name(status, "VM", name, Names.movable(document));
+        return NameValidator.name(status, "VM", name, NameLookup.movable(document));
     }
 
     // ---- Moves.
 
-    private Answer move(Call call, NewMove wanted) throws InterruptedException {
-        Picture now = feed.latest();
+    private ApiResponse move(ApiRequest call, NewMove wanted) throws InterruptedException {
+        FeedSnapshot now = feed.latest();
         String vm = movable(422, now.document(), wanted.vm());
         Function<NodeName, Request> move =
                 host ->
@@ -102,7 +103,7 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
         Request request =
                 wanted.to().isPresent()
                         ? move.apply(
-                                Known.hosts(now.document(), wanted.to().stream().toList())
+                                NameValidator.hosts(now.document(), wanted.to().stream().toList())
                                         .getFirst())
                         : questions.work(() -> toBestHost(now, vm, move));
         boolean isAccepted = wanted.acceptOutages() || wanted.how() == Manner.RELOCATE;
@@ -110,10 +111,11 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
         return new Accepted(RESOURCE + vm);
     }
 
-    static Request toBestHost(Picture now, String vm, Function<NodeName, Request> move) {
+    static Request toBestHost(FeedSnapshot now, String vm, Function<NodeName, Request> move) {
         return BestHost.of(now.snapshot(), now.view(), move)
-                .orElseThrow(
-                        () -> Changes.refusal("No other host is available for %s.".formatted(vm)));
+                .orElseThrow(() ->
+                        RequestSubmitter.refusal(
+                                "No other host is available for %s.".formatted(vm)));
     }
 
     // ---- Start, stop and so on.
@@ -132,16 +134,16 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
                 .with(ACCEPT);
     }
 
-    private static Outages unlessRefused(Call call) {
+    private static Outages unlessRefused(ApiRequest call) {
         return Outages.accepted(call.query(ACCEPT).filter("false"::equals).isEmpty());
     }
 
-    private String startable(Call call) {
-        List<String> known = Names.startable(feed.latest().document());
-        return Known.name(404, "resource", call.part("id"), known);
+    private String startable(ApiRequest call) {
+        List<String> known = NameLookup.startable(feed.latest().document());
+        return NameValidator.name(404, "resource", call.part("id"), known);
     }
 
-    private Answer cleanUp(Call call) {
+    private ApiResponse cleanUp(ApiRequest call) {
         boolean isReleased =
                 ResourceRelease.resources(cluster.document()).contains(call.part("id"));
         String id = isReleased ? call.part("id") : startable(call);
@@ -150,18 +152,18 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
                     .ifPresent(risk -> {
                         throw Refusal.needsConsent("It could start a VM twice", risk);
                     });
-        Changes.check(cluster.cleanUp(id));
+        RequestSubmitter.check(cluster.cleanUp(id));
         changes.dismissFailedChecks(call, id);
-        Changes.log(call, "systole cleanup " + id);
+        RequestSubmitter.log(call, "systole cleanup " + id);
         return new Accepted(RESOURCE + id);
     }
 
     // ---- Wishes.
 
-    private Answer wish(Call call, NewWish wanted) throws InterruptedException {
+    private ApiResponse wish(ApiRequest call, NewPin wanted) throws InterruptedException {
         Element document = feed.latest().document();
         String vm = movable(404, document, call.part("vm"));
-        NodeName host = Known.hosts(document, List.of(wanted.host())).getFirst();
+        NodeName host = NameValidator.hosts(document, List.of(wanted.host())).getFirst();
         changes.make(
                 call,
                 switch (wanted.kind()) {
@@ -172,7 +174,7 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
         return new Accepted(RESOURCE + vm);
     }
 
-    private Answer endWishes(Call call) throws InterruptedException {
+    private ApiResponse endWishes(ApiRequest call) throws InterruptedException {
         String vm = movable(404, feed.latest().document(), call.part("vm"));
         changes.make(call, new UnpinResource(vm), unlessRefused(call));
         return new Accepted(RESOURCE + vm);

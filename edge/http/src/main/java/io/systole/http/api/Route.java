@@ -1,6 +1,6 @@
 package io.systole.http.api;
 
-import io.systole.http.api.Answer.Data;
+import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.json.MalformedJson;
 import io.systole.http.json.RecordReader;
 import java.util.List;
@@ -51,17 +51,17 @@ public record Route(
 
     @FunctionalInterface
     public interface Handler {
-        Answer answer(Call call) throws InterruptedException;
+        ApiResponse answer(ApiRequest call) throws InterruptedException;
     }
 
     @FunctionalInterface
     interface Question<A extends Record> {
-        Data<A> answer(Call call) throws InterruptedException;
+        Data<A> answer(ApiRequest call) throws InterruptedException;
     }
 
     @FunctionalInterface
-    interface BodyHandler<B extends Record, A extends Answer> {
-        A answer(Call call, B body) throws InterruptedException;
+    interface BodyHandler<B extends Record, A extends ApiResponse> {
+        A answer(ApiRequest call, B body) throws InterruptedException;
     }
 
     /// Each change can be given one.
@@ -124,7 +124,7 @@ public record Route(
             String path,
             Class<B> takes,
             String summary,
-            BodyHandler<B, Answer> handler) {
+            BodyHandler<B, ApiResponse> handler) {
         return new Route(
                 verb,
                 path,
@@ -147,7 +147,7 @@ public record Route(
         return new Route(verb, path, access, summary, all, takes, gives, handler);
     }
 
-    static <B extends Record> B read(Call call, Class<B> type) {
+    static <B extends Record> B read(ApiRequest call, Class<B> type) {
         try {
             return RecordReader.read(call.body(), type);
         } catch (MalformedJson failure) {

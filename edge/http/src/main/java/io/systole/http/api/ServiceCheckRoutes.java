@@ -3,17 +3,17 @@ package io.systole.http.api;
 import io.systole.control.request.CheckService;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.workflow.ServiceCheck;
-import io.systole.http.api.Answer.Accepted;
-import io.systole.http.api.Changes.Outages;
+import io.systole.http.api.ApiResponse.Accepted;
+import io.systole.http.api.RequestSubmitter.Outages;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
-import io.systole.http.feed.Picture;
+import io.systole.http.feed.FeedSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// The checks of the services in VMs.
-record ServiceCheckRoutes(ClusterFeed feed, Changes changes) {
+record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private static final String PATH = "/v1/service-checks/{vm}";
     private static final String ACCEPT = "acceptOutages";
 
@@ -37,7 +37,7 @@ record ServiceCheckRoutes(ClusterFeed feed, Changes changes) {
                         .with(ACCEPT));
     }
 
-    private Answer make(Call call, Optional<String> spec, Optional<Long> timeout)
+    private ApiResponse make(ApiRequest call, Optional<String> spec, Optional<Long> timeout)
             throws InterruptedException {
         CheckService request = request(404, feed.latest(), call.part("vm"), spec, timeout);
         changes.make(call, request, Outages.accepted(call.isSet(ACCEPT)));
@@ -46,8 +46,12 @@ record ServiceCheckRoutes(ClusterFeed feed, Changes changes) {
 
     /// @param status of the answer if the VM is not known
     static CheckService request(
-            int status, Picture now, String vm, Optional<String> spec, Optional<Long> seconds) {
-        Known.name(
+            int status,
+            FeedSnapshot now,
+            String vm,
+            Optional<String> spec,
+            Optional<Long> seconds) {
+        NameValidator.name(
                 status,
                 "VM",
                 vm,

@@ -1,6 +1,6 @@
 package io.systole.http.api;
 
-import io.systole.http.api.Answer.Data;
+import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.api.Route.Access;
 import io.systole.http.api.Route.Content;
 import io.systole.http.api.Route.Verb;
@@ -57,12 +57,12 @@ final class SessionRoutes {
                         new Content.Nothing(),
                         call -> {
                             call.token().ifPresent(users::signOut);
-                            return new Answer.Session("", new Answer.Done());
+                            return new ApiResponse.Session("", new ApiResponse.Done());
                         }));
     }
 
-    private static Answer signIn(
-            Users users, Call call, Credentials credentials, Optional<NodeName> host) {
+    private static ApiResponse signIn(
+            Users users, ApiRequest call, Credentials credentials, Optional<NodeName> host) {
         User user =
                 users.check(credentials.user(), credentials.password(), call.address())
                         .orElseThrow(() ->
@@ -71,6 +71,6 @@ final class SessionRoutes {
                                         "Not signed in",
                                         "User and password do not fit.",
                                         "Users of this host in the group haclient may sign in."));
-        return new Answer.Session(users.signIn(user), Data.of(Session.of(user, host)));
+        return new ApiResponse.Session(users.signIn(user), Data.of(Session.of(user, host)));
     }
 }

@@ -4,7 +4,7 @@ import io.systole.control.edit.Dependencies;
 import io.systole.control.quorum.Votes;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.PlacedResource;
-import io.systole.http.api.Answer.Data;
+import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.feed.ClusterFeed;
 import java.util.List;
 import java.util.Optional;
@@ -47,19 +47,19 @@ final class StateRoutes {
                         _ -> Data.of(Dependencies.of(feed.latest().snapshot().cib()))));
     }
 
-    private static Answer events(ClusterFeed feed, Call call) {
+    private static ApiResponse events(ClusterFeed feed, ApiRequest call) {
         if (feed.readers() >= MOST_READERS)
             throw Refusal.of(
                     503,
                     "Too many readers",
                     "%d connections wait for events already.".formatted(MOST_READERS),
                     "Ask another host of the cluster: each has the same events.");
-        return new Answer.Events(feed.read(call.header("Last-Event-ID")));
+        return new ApiResponse.Events(feed.read(call.header("Last-Event-ID")));
     }
 
     private static PlacedResource resource(ClusterStatus status, String id) {
         var known = status.resources().stream().map(PlacedResource::id).toList();
-        String name = Known.name(404, "resource", id, known);
+        String name = NameValidator.name(404, "resource", id, known);
         return status.resources().get(known.indexOf(name));
     }
 }

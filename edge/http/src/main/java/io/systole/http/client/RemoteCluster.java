@@ -12,13 +12,13 @@ import io.systole.control.history.ConfigurationHistory.Change;
 import io.systole.control.history.PastDecisions;
 import io.systole.control.quorum.Votes;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.DomainTrouble;
 import io.systole.control.report.FenceAction;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
-import io.systole.control.report.RunCommand;
+import io.systole.control.report.RunCommandState;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.secret.Disclosure;
 import io.systole.http.client.RemoteException.Reason;
@@ -52,7 +52,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     /// @param taken when that was, by the clock of this process
     private record Reading(Element document, Instant time, long taken) {}
 
-    private final RemoteTroubles troubles = new RemoteTroubles();
+    private final RemoteLeftovers troubles = new RemoteLeftovers();
     private final RemoteServer server;
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
     private final Thread listening = Thread.ofVirtual().unstarted(this::listen);
@@ -279,12 +279,12 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     /// An older server does not know them.
     @Override
-    public HostChecks checks() {
+    public HostPrechecks checks() {
         try {
-            HostChecks checks = server.get("/v1/checks", HostChecks.class);
+            HostPrechecks checks = server.get("/v1/checks", HostPrechecks.class);
             return repetitionError.map(checks::notRepeated).orElse(checks);
         } catch (RemoteException unknown) {
-            return HostChecks.unreadable(error(unknown));
+            return HostPrechecks.unreadable(error(unknown));
         }
     }
 
@@ -293,12 +293,12 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     @Override
-    public RunCommand runCommand() {
-        record Command(RunCommand state) {}
+    public RunCommandState runCommand() {
+        record Command(RunCommandState state) {}
         try {
             return server.get("/v1/maintenance/command", Command.class).state();
         } catch (RemoteException unknown) {
-            return RunCommand.UNKNOWN;
+            return RunCommandState.UNKNOWN;
         }
     }
 
@@ -348,7 +348,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     @Override
-    public List<DomainTrouble> domainTroubles() {
+    public List<LeftoverDomain> domainTroubles() {
         return troubles.of(server);
     }
 

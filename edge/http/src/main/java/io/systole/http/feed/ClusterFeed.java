@@ -12,7 +12,7 @@ import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
-import io.systole.http.feed.Inbox.Arrival;
+import io.systole.http.feed.PendingCibs.Arrival;
 import io.systole.model.Policy;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -45,13 +45,13 @@ public final class ClusterFeed implements AutoCloseable {
     private final InstantSource time;
     private final Function<Optional<Policy>, Policy> policy;
     private final String name;
-    private final Inbox inbox = new Inbox();
+    private final PendingCibs inbox = new PendingCibs();
     private final EventLog events;
     private final DecisionWatch decisions;
     private final ClusterEvents messages;
     private Reported<List<PastFencing>> fencings;
     private final Thread thread;
-    private volatile Picture latest;
+    private volatile FeedSnapshot latest;
 
     /// Newer than the latest state, if that could not be computed.
     private Element newest;
@@ -68,13 +68,13 @@ public final class ClusterFeed implements AutoCloseable {
         this.time = time;
         this.policy = policy;
         cluster.watch(document -> inbox.add(document, time.instant()));
-        latest = DeepThread.call(() -> picture(cluster.document()));
+        latest = LargeStackThread.call(() -> picture(cluster.document()));
         newest = latest.document();
         events = new EventLog(latest.index());
         messages = new ClusterEvents(latest.document(), time.instant());
         decisions = new DecisionWatch(new Arrival(latest.document(), latest.status().at()));
         fencings = cluster.fencings();
-        thread = DeepThread.of("feed", this::run);
+        thread = LargeStackThread.of("feed", this::run);
     }
 
     /// Returns when the state of the cluster is known.
@@ -91,7 +91,7 @@ public final class ClusterFeed implements AutoCloseable {
         return feed;
     }
 
-    public Picture latest() {
+    public FeedSnapshot latest() {
         return latest;
     }
 
@@ -169,7 +169,7 @@ public final class ClusterFeed implements AutoCloseable {
     /// @return how long it took
     private Duration update(List<Arrival> arrivals) {
         long began = System.nanoTime();
-        Picture before = latest;
+        FeedSnapshot before = latest;
         try {
             publish(before, arrivals);
         } catch (RuntimeException | StackOverflowError failure) {
@@ -178,7 +178,7 @@ public final class ClusterFeed implements AutoCloseable {
                 LOG.log(Level.ERROR, "The state of the cluster can't be computed", failure);
                 ClusterStatus old = latest.status().with(OUT_OF_DATE);
                 latest =
-                        Picture.of(latest.snapshot(), latest.view(), old, name)
+                        FeedSnapshot.of(latest.snapshot(), latest.view(), old, name)
                                 .with(events.latest() + 1);
                 events.add(latest.index(), List.of(Event.State.of(old)));
             }
@@ -186,10 +186,10 @@ public final class ClusterFeed implements AutoCloseable {
         return Duration.ofNanos(System.nanoTime() - began);
     }
 
-    private void publish(Picture before, List<Arrival> arrivals) {
+    private void publish(FeedSnapshot before, List<Arrival> arrivals) {
         if (!arrivals.isEmpty()) newest = arrivals.getLast().document();
         Element document = newest;
-        Picture now = picture(document);
+        FeedSnapshot now = picture(document);
         var changes = StatusChanges.between(before.status(), now.status());
         changes.addAll(decisions.after(arrivals, now.view().isSettled()));
         if (isAnyLost(before) || isAnyLost(now)) changes.addAll(newFencings());
@@ -204,7 +204,7 @@ public final class ClusterFeed implements AutoCloseable {
     }
 
     /// Fencing shows in the state of the hosts, and asking for it takes a while.
-    private static boolean isAnyLost(Picture picture) {
+    private static boolean isAnyLost(FeedSnapshot picture) {
         return picture.status().hosts().stream()
                 .anyMatch(host -> host.state() == HostStatus.State.LOST);
     }
@@ -221,10 +221,10 @@ public final class ClusterFeed implements AutoCloseable {
                 .toList();
     }
 
-    private Picture picture(Element document) {
+    private FeedSnapshot picture(Element document) {
         var snapshot = new Snapshot(document, time.instant(), policy, cluster.reports());
         var view = ClusterView.of(snapshot);
-        return Picture.of(
+        return FeedSnapshot.of(
                 snapshot,
                 view,
                 ClusterStatus.of(snapshot, view, cluster.migrations())

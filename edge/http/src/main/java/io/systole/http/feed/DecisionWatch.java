@@ -2,8 +2,8 @@ package io.systole.http.feed;
 
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.ClusterHistory;
-import io.systole.control.history.Entry;
-import io.systole.http.feed.Inbox.Arrival;
+import io.systole.control.history.JournalEntry;
+import io.systole.http.feed.PendingCibs.Arrival;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ final class DecisionWatch {
     private static final int MOST = 2000;
 
     /// Since the cluster was at rest.
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<JournalEntry> entries = new ArrayList<>();
 
     private final Map<String, Decision> reported = new HashMap<>();
 
@@ -25,7 +25,9 @@ final class DecisionWatch {
     }
 
     private void add(Arrival arrival) {
-        entries.add(new Entry(arrival.at(), new CibUpdate(arrival.document(), Optional.empty())));
+        entries.add(
+                new JournalEntry(
+                        arrival.at(), new CibUpdate(arrival.document(), Optional.empty())));
     }
 
     /// The decisions that are new, or of which more is known now.

@@ -21,7 +21,7 @@ public final class EventReader implements AutoCloseable {
             known = place.get();
             return;
         }
-        Picture picture = feed.latest();
+        FeedSnapshot picture = feed.latest();
         known = picture.batch();
         beginning = EventLog.text("state", picture.index(), feed.json());
     }

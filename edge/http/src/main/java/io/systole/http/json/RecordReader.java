@@ -1,6 +1,6 @@
 package io.systole.http.json;
 
-import io.systole.control.text.Names;
+import io.systole.control.text.NameLookup;
 import io.systole.model.NodeName;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -48,7 +48,8 @@ public final class RecordReader {
                         "There is no member '%s'. %s"
                                 .formatted(
                                         name,
-                                        Names.guess(name.toString(), known, Names.all(known))));
+                                        NameLookup.guess(
+                                                name.toString(), known, NameLookup.all(known))));
         var arguments = new Object[components.length];
         for (int i = 0; i < components.length; i++)
             arguments[i] =

@@ -31,7 +31,7 @@ public final class InputArchive {
     private final Path directory;
 
     /// The next ones, as far as they have been asked for.
-    private final Map<Series, Integer> numbers = new EnumMap<>(Series.class);
+    private final Map<InputSeries, Integer> numbers = new EnumMap<>(InputSeries.class);
 
     public InputArchive(Path directory) {
         this.directory = directory;
@@ -40,10 +40,10 @@ public final class InputArchive {
     /// Where the next document of the series will be.
     ///
     /// @param number by which the document is saved; empty if the administrator wants none saved
-    public record Slot(Series series, Path path, Optional<Integer> number, int limit) {}
+    public record Slot(InputSeries series, Path path, Optional<Integer> number, int limit) {}
 
     /// Each call gives another one.
-    public Slot next(Series series, int limit) {
+    public Slot next(InputSeries series, int limit) {
         if (limit == 0)
             return new Slot(series, directory.resolve(series.prefix()), Optional.empty(), 0);
         int number = numbers.computeIfAbsent(series, this::numberOnDisk);
@@ -54,7 +54,7 @@ public final class InputArchive {
     }
 
     /// How many documents of the series the cluster's options want to be kept: −1 for all of them.
-    public static int limitOf(Series series, Cib cib, Instant now) {
+    public static int limitOf(InputSeries series, Cib cib, Instant now) {
         var options = new HashMap<String, String>();
         var circumstances = RuleContext.at(now, RuleContext.Changes.IGNORED);
         NameValueTable.fillProperties(options, cib.configuration().properties(), circumstances);
@@ -83,7 +83,7 @@ public final class InputArchive {
         }
     }
 
-    private int numberOnDisk(Series series) {
+    private int numberOnDisk(InputSeries series) {
         try {
             return LenientParser.atLeast(Files.readString(lastFile(series)).strip(), 0);
         } catch (IOException missing) {
@@ -91,7 +91,7 @@ public final class InputArchive {
         }
     }
 
-    private Path lastFile(Series series) {
+    private Path lastFile(InputSeries series) {
         return directory.resolve(series.prefix() + ".last");
     }
 }

@@ -7,7 +7,7 @@ import io.systole.control.Cluster;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.facts.CopyReport;
 import io.systole.control.facts.CopyReport.State;
-import io.systole.control.migration.CheckResult;
+import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.report.VmFinding;
 import io.systole.model.ExitCode;
@@ -58,7 +58,7 @@ public final class CopyRepairer {
     private Instant lookedAt = Instant.EPOCH;
     private List<CopyReport> lastReports = List.of();
     private String error = "";
-    private volatile List<CheckResult> findings = List.of();
+    private volatile List<PrecheckResult> findings = List.of();
 
     public CopyRepairer(
             NodeName host,
@@ -76,7 +76,7 @@ public final class CopyRepairer {
     }
 
     /// Those of the last look. To be used by any thread.
-    public List<CheckResult> findings() {
+    public List<PrecheckResult> findings() {
         return findings;
     }
 
@@ -160,8 +160,8 @@ public final class CopyRepairer {
         findings =
                 reports.values().stream()
                         .filter(it -> it.state() == State.EDITED)
-                        .<CheckResult>map(it ->
-                                new CheckResult.Found(it.vm(), VmFinding.Kind.COPY_EDITED, ""))
+                        .<PrecheckResult>map(it ->
+                                new PrecheckResult.Found(it.vm(), VmFinding.Kind.COPY_EDITED, ""))
                         .toList();
         List<String> lacking =
                 reports.values().stream()

@@ -12,7 +12,7 @@ import io.systole.control.edit.ResourceSettings;
 import io.systole.control.facts.GuestReport;
 import io.systole.control.facts.GuestTracker;
 import io.systole.control.history.FollowedDisks;
-import io.systole.control.migration.CheckResult;
+import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.TaskStatus;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.RootHelper;
@@ -54,7 +54,7 @@ public final class GuestFollower {
     private List<String> lastAnswer = List.of();
     private Optional<Instant> failingSince = Optional.empty();
     private Instant nextAttempt = Instant.EPOCH;
-    private volatile List<CheckResult> findings = List.of();
+    private volatile List<PrecheckResult> findings = List.of();
 
     /// @param areCopiesEqual whether all hosts report the same definition of a VM
     public GuestFollower(
@@ -75,7 +75,7 @@ public final class GuestFollower {
     }
 
     /// Those of the last look.
-    public List<CheckResult> findings() {
+    public List<PrecheckResult> findings() {
         return findings;
     }
 
@@ -107,10 +107,10 @@ public final class GuestFollower {
         List<String> answer =
                 running.isEmpty() ? List.of() : writer.ask("guests", running.stream());
         if (isKnown && answer.equals(lastAnswer)) return;
-        List<GuestReport> reports = GuestLines.parse(answer);
+        List<GuestReport> reports = GuestReportFormat.parse(answer);
         var found =
                 new ArrayList<>(
-                        answer.stream().flatMap(it -> CheckLines.parse(it).stream()).toList());
+                        answer.stream().flatMap(it -> PrecheckFormat.parse(it).stream()).toList());
         var verdicts = new LinkedHashMap<String, GuestTracker.Verdict>();
         var errors = new ArrayList<String>();
         try {

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.control.Cluster;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.ConfigurationToken;
@@ -35,7 +35,7 @@ final class NoteWriter {
 
     /// A host that is joining may have an old CIB.
     boolean isOnline(Element document) {
-        return CibDocument.isOnline(document, host);
+        return CibValues.isOnline(document, host);
     }
 
     List<String> ask(String verb, Stream<String> words) throws IOException {
@@ -51,7 +51,7 @@ final class NoteWriter {
     }
 
     List<NodeName> others() {
-        return CibDocument.hosts(cluster.document()).keySet().stream()
+        return CibValues.hosts(cluster.document()).keySet().stream()
                 .filter(it -> !it.equals(host))
                 .toList();
     }
@@ -59,7 +59,7 @@ final class NoteWriter {
     /// The other hosts that are online, as one word.
     String peers() {
         return others().stream()
-                .filter(it -> CibDocument.isOnline(cluster.document(), it))
+                .filter(it -> CibValues.isOnline(cluster.document(), it))
                 .map(NodeName::value)
                 .collect(joining(",", "", ","));
     }
@@ -72,12 +72,12 @@ final class NoteWriter {
             if (changed == document) return;
             // After a split, the configuration with the most changes replaces the other.
             if (!LenientParser.isTrue(document.attribute("have-quorum", ""))
-                    && !CibDocument.option(document, "no-quorum-policy")
+                    && !CibValues.option(document, "no-quorum-policy")
                             .equals(Optional.of("ignore")))
                 throw new IOException("the cluster has no quorum");
             Optional<String> refusal = cluster.change(document, changed);
             if (refusal.isEmpty()) return;
-            if (attempt == ATTEMPTS || CibDocument.isSame(document, cluster.document()))
+            if (attempt == ATTEMPTS || CibValues.isSame(document, cluster.document()))
                 throw new IOException(refusal.get());
         }
     }

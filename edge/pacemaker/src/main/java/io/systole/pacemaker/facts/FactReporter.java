@@ -2,14 +2,14 @@ package io.systole.pacemaker.facts;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.facts.DefectFinder;
 import io.systole.control.facts.GuestName;
-import io.systole.control.facts.Incidents;
 import io.systole.control.facts.PublishedFacts;
+import io.systole.control.facts.RescanTriggers;
 import io.systole.control.facts.StrayFinder;
-import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
@@ -45,8 +45,8 @@ public final class FactReporter {
     private final Consumer<String> log;
     private final DefectFinder defects;
     private final StrayFinder strays;
-    private final Cadence checks = new Cadence(Duration.ofSeconds(2));
-    private final Cadence looks = new Cadence(Duration.ZERO);
+    private final PollSchedule checks = new PollSchedule(Duration.ofSeconds(2));
+    private final PollSchedule looks = new PollSchedule(Duration.ZERO);
     private Element seen = Element.of("cib");
     private Set<String> incidents = Set.of();
     private Set<String> domains = Set.of();
@@ -85,7 +85,9 @@ public final class FactReporter {
     /// @param results the latest of each host
     /// @return whether a second check must confirm something
     public synchronized boolean checked(
-            Snapshot before, List<DefectFinder.Vm> vms, Map<NodeName, List<CheckResult>> results) {
+            Snapshot before,
+            List<DefectFinder.Vm> vms,
+            Map<NodeName, List<PrecheckResult>> results) {
         Snapshot now = cluster.get();
         var former = defects.names();
         defects.look(vms, results, domains);
@@ -114,7 +116,7 @@ public final class FactReporter {
     }
 
     private synchronized Optional<Map<Guest, GuestName>> namesIfDue(Snapshot now) {
-        if (!isChecked || !CibDocument.isOnline(now.document(), host)) return Optional.empty();
+        if (!isChecked || !CibValues.isOnline(now.document(), host)) return Optional.empty();
         noticeIncidents(now);
         return Optional.of(defects.names()).filter(_ -> looks.takeTurn(now.now()));
     }
@@ -122,7 +124,7 @@ public final class FactReporter {
     private void noticeIncidents(Snapshot now) {
         if (now.document() == seen || defects.names().isEmpty()) return;
         seen = now.document();
-        Set<String> present = Incidents.in(seen, host);
+        Set<String> present = RescanTriggers.in(seen, host);
         if (!incidents.containsAll(present)) {
             checks.request();
             looks.request();

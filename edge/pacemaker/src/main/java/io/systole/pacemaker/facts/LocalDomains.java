@@ -2,7 +2,7 @@ package io.systole.pacemaker.facts;
 
 import io.systole.control.facts.StrayFinder.State;
 import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.xen.Domain;
+import io.systole.control.xen.XenDomain;
 import io.systole.pacemaker.tools.LibvirtRunDirectory;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
@@ -26,11 +26,11 @@ record LocalDomains(Programs programs, Xl xl, Path root) {
     Map<String, State> list(Collection<Guest> guests) throws IOException {
         var domains = new HashMap<String, State>();
         if (guests.stream().anyMatch(Guest::isXen))
-            for (Domain it : xl.list())
-                if (it.state() != Domain.State.ENDED)
+            for (XenDomain it : xl.list())
+                if (it.state() != XenDomain.State.ENDED)
                     domains.put(
                             it.name(),
-                            it.state() == Domain.State.RUNNING ? State.RUNNING : State.PAUSED);
+                            it.state() == XenDomain.State.RUNNING ? State.RUNNING : State.PAUSED);
         for (String uri :
                 guests.stream()
                         .filter(it -> !it.isXen())

@@ -11,13 +11,16 @@ import java.util.function.Consumer;
 /// Prepares a cluster for the end of `continuity`. Pacemaker's logic interrupts resources for failed migrations that are long over; a
 /// refresh ends that.
 record ContinuityExit(
-        PacemakerTools cluster, Forecaster forecaster, Waiting waiting, Consumer<String> progress) {
+        PacemakerTools cluster,
+        HandoverForecaster forecaster,
+        HandoverWait waiting,
+        Consumer<String> progress) {
     /// In seconds: for the hosts to probe some resources again.
     private static final int PROBES = 20;
 
     /// Empty if nothing is disturbed.
     Optional<HandoverResult> prepare() throws ToolException {
-        Forecast first = afterContinuity();
+        HandoverForecast first = afterContinuity();
         if (!first.needsConsent()) {
             progress.accept(first.text());
             return Optional.empty();
@@ -36,9 +39,9 @@ record ContinuityExit(
                         PROBES,
                         () ->
                                 forecaster
-                                        .forecast(new Planner.Running(), new Planner.Stock())
+                                        .forecast(new PlanSource.Running(), new PlanSource.Stock())
                                         .isSame());
-        Forecast forecast = afterContinuity();
+        HandoverForecast forecast = afterContinuity();
         if (isAtRest && !forecast.needsConsent()) return Optional.empty();
         return Optional.of(
                 new Refused(
@@ -49,11 +52,12 @@ record ContinuityExit(
     }
 
     /// Until all hosts are exchanged, either scheduler may decide.
-    private Forecast afterContinuity() throws ToolException {
-        var continuity = new Planner.Systole(Policy.CONTINUITY);
-        Forecast stock = forecaster.forecast(continuity, new Planner.Stock());
+    private HandoverForecast afterContinuity() throws ToolException {
+        var continuity = new PlanSource.Systole(Policy.CONTINUITY);
+        HandoverForecast stock = forecaster.forecast(continuity, new PlanSource.Stock());
         if (stock.needsConsent()) return stock;
-        Forecast systole = forecaster.forecast(continuity, new Planner.Systole(Policy.PACEMAKER));
+        HandoverForecast systole =
+                forecaster.forecast(continuity, new PlanSource.Systole(Policy.PACEMAKER));
         return systole.isSame() ? stock : systole;
     }
 }

@@ -4,7 +4,7 @@ import static io.systole.pacemaker.handover.RunningScheduler.Stock;
 import static io.systole.pacemaker.handover.RunningScheduler.Systole;
 import static io.systole.pacemaker.handover.RunningScheduler.Unknown;
 
-import io.systole.control.checkup.UnfinishedExchange;
+import io.systole.control.diagnosis.UnfinishedExchange;
 import io.systole.model.Policy;
 import io.systole.pacemaker.handover.HandoverResult.Done;
 import io.systole.pacemaker.handover.HandoverResult.Planned;
@@ -36,7 +36,7 @@ public final class Handover {
 
     private static final String POLICY = "scheduling-policy";
 
-    private static final Planner STOCK = new Planner.Stock();
+    private static final PlanSource STOCK = new PlanSource.Stock();
 
     private static final String NOT_RUNNING =
             "Pacemaker does not run on this host, so no plans can be compared.";
@@ -46,8 +46,8 @@ public final class Handover {
 
     private final PacemakerTools cluster;
     private final SchedulerSwitch local;
-    private final Forecaster forecaster;
-    private final Waiting waiting;
+    private final HandoverForecaster forecaster;
+    private final HandoverWait waiting;
     private final Consumer<String> progress;
 
     /// @param second   how long to wait before looking again; nothing in tests
@@ -55,13 +55,13 @@ public final class Handover {
     public Handover(
             PacemakerTools cluster,
             SchedulerSwitch local,
-            Forecaster forecaster,
+            HandoverForecaster forecaster,
             Duration second,
             Consumer<String> progress) {
         this.cluster = cluster;
         this.local = local;
         this.forecaster = forecaster;
-        this.waiting = new Waiting(second);
+        this.waiting = new HandoverWait(second);
         this.progress = progress;
     }
 
@@ -110,7 +110,7 @@ public final class Handover {
             return new Done("Systole decides on %s already.".formatted(here));
         var objection =
                 review(
-                        forecaster.forecast(STOCK, new Planner.Systole(before.get().policy())),
+                        forecaster.forecast(STOCK, new PlanSource.Systole(before.get().policy())),
                         consent);
         if (objection.isPresent()) return objection.get();
         boolean isDc = host.filter(HostScheduler::isDc).isPresent();
@@ -176,7 +176,7 @@ public final class Handover {
                         ? new ContinuityExit(cluster, forecaster, waiting, progress).prepare()
                         : review(
                                 forecaster.forecast(
-                                        new Planner.Systole(before.get().policy()), STOCK),
+                                        new PlanSource.Systole(before.get().policy()), STOCK),
                                 consent);
         if (objection.isPresent()) return objection.get();
         if (isContinuity) {
@@ -199,8 +199,9 @@ public final class Handover {
             return new Refused(
                     "Systole is not the chosen scheduler of %s.".formatted(here),
                     "`systole scheduler use systole` chooses it.");
-        var running = new Planner.Running();
-        Forecast forecast = forecaster.forecast(running, new Planner.Systole(before.policy()));
+        var running = new PlanSource.Running();
+        HandoverForecast forecast =
+                forecaster.forecast(running, new PlanSource.Systole(before.policy()));
         boolean mayStockTakeOver =
                 before.host(here).filter(HostScheduler::isDc).isPresent()
                         && !before.stockHosts().isEmpty();
@@ -243,7 +244,8 @@ public final class Handover {
         var objection =
                 review(
                         forecaster.forecast(
-                                new Planner.Systole(before.policy()), new Planner.Systole(policy)),
+                                new PlanSource.Systole(before.policy()),
+                                new PlanSource.Systole(policy)),
                         consent);
         if (objection.isPresent()) return objection.get();
         cluster.setClusterOption(POLICY, policy.toString());
@@ -268,7 +270,7 @@ public final class Handover {
     }
 
     /// The answer, if the command ends here. Else what will happen is reported.
-    private Optional<HandoverResult> review(Forecast forecast, Approval consent) {
+    private Optional<HandoverResult> review(HandoverForecast forecast, Approval consent) {
         if (consent == Approval.PLAN_ONLY)
             return Optional.of(new Planned(forecast.text(), forecast.needsConsent()));
         if (consent == Approval.IF_HARMLESS && forecast.needsConsent())

@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.DependencyGraph;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.migration.Preflight;
+import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.view.Snapshot;
 import io.systole.control.vm.StorageResources;
 import io.systole.model.NodeName;
@@ -33,7 +33,7 @@ final class ConfiguredVms {
         this.hosts = cluster.hosts();
         this.storage = new StorageResources(cluster, host);
         this.dependencies = new DependencyGraph(cluster.cib());
-        Preflight.defined(cluster, host).forEach(it -> vms.put(it.resource(), it));
+        PrecheckPolicy.defined(cluster, host).forEach(it -> vms.put(it.resource(), it));
     }
 
     /// Empty unless it is a VM whose definition has an absolute path.

@@ -5,11 +5,11 @@ import io.systole.control.definition.DeviceChange;
 import io.systole.control.definition.DomainComparison;
 import io.systole.control.definition.StateCopy;
 import io.systole.control.facts.GuestReport;
-import io.systole.control.migration.CheckResult.Found;
 import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.PrecheckResult.Found;
 import io.systole.control.report.VmFinding.Kind;
-import io.systole.pacemaker.definition.CheckLines;
-import io.systole.pacemaker.definition.GuestLines;
+import io.systole.pacemaker.definition.GuestReportFormat;
+import io.systole.pacemaker.definition.PrecheckFormat;
 import io.systole.pacemaker.helper.LibvirtGuests.RunningDomain;
 import io.systole.pacemaker.tools.FileStamp;
 import java.io.IOException;
@@ -49,7 +49,7 @@ final class GuestInspector {
         this.root = root;
     }
 
-    /// @return the lines of [GuestLines] and [CheckLines]
+    /// @return the lines of [GuestReportFormat] and [PrecheckFormat]
     List<String> inspect(List<Guest> vms) throws IOException {
         var byUri = new LinkedHashMap<String, Map<String, Guest>>();
         var copies = new HashMap<Guest, LocalDefinitions.Entry>();
@@ -124,14 +124,14 @@ final class GuestInspector {
             }
         var lines =
                 new ArrayList<>(
-                        GuestLines.format(
+                        GuestReportFormat.format(
                                 new GuestReport(
                                         id,
                                         copy.copy().digest(),
                                         copy.copy().version().isEmpty(),
                                         comparison.images(),
                                         changes)));
-        found.forEach(it -> lines.add(CheckLines.format(it)));
+        found.forEach(it -> lines.add(PrecheckFormat.format(it)));
         return lines;
     }
 

@@ -7,7 +7,7 @@ import io.systole.control.definition.Definition;
 import io.systole.control.definition.DomainHosts;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.model.NodeName;
-import io.systole.pacemaker.definition.CheckLines;
+import io.systole.pacemaker.definition.PrecheckFormat;
 import io.systole.pacemaker.definition.SshHosts;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
@@ -175,8 +175,8 @@ public final class HelperService implements RootHelper {
                         .collect(Collectors.toSet());
         List<Guest> vms =
                 words.stream().flatMap(it -> cluster.find(it.replace("+", "")).stream()).toList();
-        return new HostChecker(cluster, definitions, guests, root)
-                .check(vms, running, programs).stream().map(CheckLines::format).toList();
+        return new HostPrechecker(cluster, definitions, guests, root)
+                .check(vms, running, programs).stream().map(PrecheckFormat::format).toList();
     }
 
     private List<String> exchange(String verb, ConfiguredVms cluster, Deque<String> words)

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DefinitionCopy;
-import io.systole.control.facts.DefinitionCheck;
+import io.systole.control.facts.DefinitionPrecheck;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.pacemaker.tools.FileStamp;
 import java.io.IOException;
@@ -20,7 +20,7 @@ final class LocalDefinitions {
     /// In bytes. A parameter may name a disk image by mistake.
     private static final int MAX_LENGTH = 1 << 20;
 
-    record Entry(DefinitionCopy copy, DefinitionCheck check) {}
+    record Entry(DefinitionCopy copy, DefinitionPrecheck check) {}
 
     private record Cached(FileStamp file, Optional<FileStamp> versions, Entry entry) {}
 
@@ -54,7 +54,7 @@ final class LocalDefinitions {
                         DefinitionCopy.digest(content),
                         stamp.get().modified().toInstant(),
                         DefinitionCopy.parseVersions(list));
-        var entry = new Entry(copy, new DefinitionCheck(kind, copy.text()));
+        var entry = new Entry(copy, new DefinitionPrecheck(kind, copy.text()));
         cache.put(file, new Cached(stamp.get(), versionsStamp, entry));
         return Optional.of(entry);
     }

@@ -1,14 +1,14 @@
 package io.systole.pacemaker.journal;
 
-import io.systole.control.history.Entry;
-import io.systole.control.history.PastDocuments;
+import io.systole.control.history.JournalEntry;
+import io.systole.control.history.PastCibs;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /// A journal that somebody else reads for us: the daemon of this host, or that of another.
-public record JournalCopy(Source source) implements PastDocuments {
+public record JournalCopy(Source source) implements PastCibs {
     @FunctionalInterface
     public interface Source {
         /// What [JournalReader#copy] writes.
@@ -16,11 +16,11 @@ public record JournalCopy(Source source) implements PastDocuments {
     }
 
     @Override
-    public Optional<Entry> at(Instant moment) throws IOException {
+    public Optional<JournalEntry> at(Instant moment) throws IOException {
         return at(moment, source.copy(moment, moment));
     }
 
-    private static Optional<Entry> at(Instant moment, byte[] copy) throws IOException {
+    private static Optional<JournalEntry> at(Instant moment, byte[] copy) throws IOException {
         var last = new JournalReader.Last(moment);
         JournalReader.read(
                 Frame.all(copy).stream().takeWhile(frame -> !frame.at().isAfter(moment)).toList(),
@@ -30,7 +30,8 @@ public record JournalCopy(Source source) implements PastDocuments {
     }
 
     @Override
-    public void between(Instant from, Instant until, Consumer<Entry> reader) throws IOException {
+    public void between(Instant from, Instant until, Consumer<JournalEntry> reader)
+            throws IOException {
         byte[] copy = source.copy(from, until);
         at(from, copy).ifPresent(reader);
         JournalReader.read(

@@ -1,8 +1,8 @@
 package io.systole.pacemaker.journal;
 
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.history.Entry;
-import io.systole.control.history.PastDocuments;
+import io.systole.control.history.JournalEntry;
+import io.systole.control.history.PastCibs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
         return until.plus(DIFFERENCE);
     }
 
-    private boolean contains(Entry entry) {
+    private boolean contains(JournalEntry entry) {
         CibVersion version = entry.update().version();
         boolean isAfterBegin =
                 entry.at().isAfter(from.plus(DIFFERENCE)) || version.compareTo(before) > 0;
@@ -57,19 +57,19 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
     public void fill(Path directory, Period kept, InputStream other) throws IOException {
 
         try (var journal = new Journal(directory, kept)) {
-            for (Entry entry : knownTo(new JournalCopy((_, _) -> other.readAllBytes())))
+            for (JournalEntry entry : knownTo(new JournalCopy((_, _) -> other.readAllBytes())))
                 journal.write(within(entry.at()), entry.update());
         }
     }
 
     /// What another host can add. A change may raise the version by more than one, and then only its patch shows that nothing
     /// else is missing: at an end of the gap it comes along, with the document that it applies to.
-    public List<Entry> knownTo(PastDocuments other) throws IOException {
-        var all = new ArrayList<Entry>();
+    public List<JournalEntry> knownTo(PastCibs other) throws IOException {
+        var all = new ArrayList<JournalEntry>();
         other.between(earliest(), latest(), all::add);
-        var missed = new ArrayList<Entry>();
+        var missed = new ArrayList<JournalEntry>();
         for (int at = 0; at < all.size(); at++) {
-            Entry entry = all.get(at);
+            JournalEntry entry = all.get(at);
             boolean isLeap =
                     at > 0
                             && entry.update().patch().isPresent()

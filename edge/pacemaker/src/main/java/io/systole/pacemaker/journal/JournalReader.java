@@ -6,10 +6,10 @@ import io.systole.cib.patch.Patch;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.history.CibUpdate;
-import io.systole.control.history.Entry;
-import io.systole.control.history.PastDocuments;
+import io.systole.control.history.JournalEntry;
+import io.systole.control.history.PastCibs;
+import io.systole.control.secret.CibMasking;
 import io.systole.control.secret.Disclosure;
-import io.systole.control.secret.MaskedDocument;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringReader;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.zip.DataFormatException;
 
 /// Reads what a [Journal] has written, also while it writes.
-public final class JournalReader implements PastDocuments {
+public final class JournalReader implements PastCibs {
     private final JournalFiles files;
 
     public JournalReader(Path directory) {
@@ -32,7 +32,7 @@ public final class JournalReader implements PastDocuments {
 
     /// The document as it was at a moment; empty if the journal begins later.
     @Override
-    public Optional<Entry> at(Instant moment) throws IOException {
+    public Optional<JournalEntry> at(Instant moment) throws IOException {
         for (Path file : files.all().headMap(moment, true).descendingMap().values()) {
             var last = new Last(moment);
             read(file, last);
@@ -43,7 +43,8 @@ public final class JournalReader implements PastDocuments {
 
     /// Shows the document as it was at `from`, and then after each change up to `until`.
     @Override
-    public void between(Instant from, Instant until, Consumer<Entry> reader) throws IOException {
+    public void between(Instant from, Instant until, Consumer<JournalEntry> reader)
+            throws IOException {
         at(from).ifPresent(reader);
         for (Path file : files.between(from, until).values())
             read(
@@ -96,12 +97,11 @@ public final class JournalReader implements PastDocuments {
 
     /// Whole documents only: a patch does not show which of its values are secret.
     private void copyMasked(Instant from, Instant until, OutputStream to) throws IOException {
-        var entries = new ArrayList<Entry>();
+        var entries = new ArrayList<JournalEntry>();
         between(from, until, entries::add);
         try (var packing = new JournalCompressor()) {
-            for (Entry entry : entries) {
-                String text =
-                        CibWriter.write(MaskedDocument.of(entry.update().document(), entry.at()));
+            for (JournalEntry entry : entries) {
+                String text = CibWriter.write(CibMasking.of(entry.update().document(), entry.at()));
                 to.write(
                         new Frame(
                                         entry.at(),
@@ -114,25 +114,26 @@ public final class JournalReader implements PastDocuments {
         }
     }
 
-    static final class Last implements Consumer<Entry> {
+    static final class Last implements Consumer<JournalEntry> {
         private final Instant moment;
-        Optional<Entry> entry = Optional.empty();
+        Optional<JournalEntry> entry = Optional.empty();
 
         Last(Instant moment) {
             this.moment = moment;
         }
 
         @Override
-        public void accept(Entry next) {
+        public void accept(JournalEntry next) {
             if (!next.at().isAfter(moment)) entry = Optional.of(next);
         }
     }
 
-    private static void read(Path file, Consumer<Entry> reader) throws IOException {
+    private static void read(Path file, Consumer<JournalEntry> reader) throws IOException {
         read(Frame.all(Files.readAllBytes(file)), file.toString(), reader);
     }
 
-    static void read(List<Frame> frames, String file, Consumer<Entry> reader) throws IOException {
+    static void read(List<Frame> frames, String file, Consumer<JournalEntry> reader)
+            throws IOException {
         try (var packing = new JournalCompressor()) {
             Optional<Element> document = Optional.empty();
             for (Frame frame : frames) {
@@ -142,7 +143,7 @@ public final class JournalReader implements PastDocuments {
                                 ? Optional.of(new CibUpdate(written, Optional.empty()))
                                 : document.flatMap(it -> patched(it, written));
                 document = update.map(CibUpdate::document);
-                update.ifPresent(it -> reader.accept(new Entry(frame.at(), it)));
+                update.ifPresent(it -> reader.accept(new JournalEntry(frame.at(), it)));
             }
         } catch (DataFormatException broken) {
             throw new IOException(file + " can't be decompressed", broken);

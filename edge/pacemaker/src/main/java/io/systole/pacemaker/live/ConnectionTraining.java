@@ -5,7 +5,7 @@ import io.systole.pacemaker.libqb.IpcException;
 import io.systole.pacemaker.libqb.IpcServer;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.pacemaker.wire.MalformedMessageException;
 import io.systole.pacemaker.wire.MessageReader;
 import io.systole.pacemaker.wire.MessageWriter;
@@ -40,7 +40,7 @@ public final class ConnectionTraining {
                         (client, message) -> client.sendResponse(message));
         Thread serving = Thread.ofPlatform().daemon().start(server::run);
         try (var client = new IpcClient(server.name(), BUFFER_SIZE)) {
-            MessageWriter.requestWithReceipt(Layout.UNTIL_3_0_0, 1, "<packed/>", 0)
+            MessageWriter.requestWithReceipt(HeaderLayout.UNTIL_3_0_0, 1, "<packed/>", 0)
                     .forEach(client::send);
             var _ =
                     new MessageReader()

@@ -1,7 +1,7 @@
 package io.systole.pacemaker.live;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.report.TaskStatus;
 import io.systole.model.NodeName;
@@ -95,8 +95,8 @@ public final class FailingTasks {
             throws ToolException {
         Map<String, String> texts = tools.attribute(ATTRIBUTE);
         var failures = new ArrayList<TaskFailure>();
-        for (NodeName host : CibDocument.clusterNodes(document).keySet()) {
-            if (!CibDocument.isOnline(document, host)) continue;
+        for (NodeName host : CibValues.clusterNodes(document).keySet()) {
+            if (!CibValues.isOnline(document, host)) continue;
             for (String text : texts.getOrDefault(host.value(), "").split("\\|", -1)) {
                 var entry = ENTRY.matcher(text.replaceAll("\\p{Cc}", " "));
                 if (entry.matches())

@@ -6,29 +6,29 @@ import io.systole.cib.secret.Secrets;
 import io.systole.control.Cluster;
 import io.systole.control.DaemonReportsCache;
 import io.systole.control.definition.DomainHosts;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.quorum.Votes;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.DomainTrouble;
 import io.systole.control.report.FenceAction;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
-import io.systole.control.report.RunCommand;
+import io.systole.control.report.RunCommandState;
 import io.systole.control.report.TaskFailure;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.definition.SshHosts;
-import io.systole.pacemaker.migration.ReportedChecks;
 import io.systole.pacemaker.migration.ReportedMigrations;
+import io.systole.pacemaker.migration.ReportedPrechecks;
 import io.systole.pacemaker.tools.CorosyncVotes;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import io.systole.pacemaker.watch.CibWatch;
-import io.systole.pacemaker.xen.ReportedDomains;
+import io.systole.pacemaker.xen.ReportedXenDomains;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -56,12 +56,13 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     /// How often a change is tried while the status changes all the time.
     private static final int ATTEMPTS = 20;
 
-    private final LatestDocument latest = new LatestDocument();
+    private final LatestCib latest = new LatestCib();
     private final PacemakerTools tools = new PacemakerTools(Programs.ofThisHost());
     private final ReportedMigrations migrations = new ReportedMigrations(tools);
-    private final ReportedDomains domains = new ReportedDomains(tools, InstantSource.system());
+    private final ReportedXenDomains domains =
+            new ReportedXenDomains(tools, InstantSource.system());
 
-    private final ReportedChecks checks = new ReportedChecks(tools, InstantSource.system());
+    private final ReportedPrechecks checks = new ReportedPrechecks(tools, InstantSource.system());
 
     /// Listeners may take their time, and change the cluster: what watches it does not wait for them.
     private final ExecutorService telling =
@@ -143,9 +144,9 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         guard.run();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Element now = document();
-            if (!CibDocument.isSame(basis, now))
+            if (!CibValues.isSame(basis, now))
                 return Optional.of("the configuration has changed meanwhile");
-            if (CibDocument.isSame(now, changed)) return Optional.empty();
+            if (CibValues.isSame(now, changed)) return Optional.empty();
             CibVersion own = CibVersion.of(now);
             CibVersion version = tools.versionForPatch(now);
             if (version.next().compareTo(own.next()) < 0)
@@ -218,7 +219,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public Optional<Votes> votes() {
-        return CorosyncVotes.ask(Programs.ofThisHost(), CibDocument.clusterNodes(document()));
+        return CorosyncVotes.ask(Programs.ofThisHost(), CibValues.clusterNodes(document()));
     }
 
     @Override
@@ -246,10 +247,10 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     /// By a DC with Pacemaker's own scheduler. A new connection plans accordingly.
     private boolean isPolicyIgnored() {
-        return CibDocument.option(document(), "scheduling-policy")
+        return CibValues.option(document(), "scheduling-policy")
                         .filter(it -> !it.equals("pacemaker"))
                         .isPresent()
-                && CibDocument.coordinator(document())
+                && CibValues.coordinator(document())
                         .filter(it -> !reports().checks().schedulers().contains(it))
                         .isPresent();
     }
@@ -269,7 +270,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public HostChecks checks() {
+    public HostPrechecks checks() {
         return checks.of(document());
     }
 
@@ -285,7 +286,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public RunCommand runCommand() {
+    public RunCommandState runCommand() {
         return RunLeases.read(tools, Instant.now());
     }
 
@@ -316,7 +317,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public List<DomainTrouble> domainTroubles() {
+    public List<LeftoverDomain> domainTroubles() {
         return domains.troubles(document());
     }
 

@@ -1,6 +1,6 @@
 package io.systole.pacemaker.live;
 
-import io.systole.control.report.RunCommand;
+import io.systole.control.report.RunCommandState;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.time.Instant;
@@ -12,7 +12,7 @@ final class RunLeases {
 
     private RunLeases() {}
 
-    static RunCommand read(PacemakerTools tools, Instant now) {
+    static RunCommandState read(PacemakerTools tools, Instant now) {
         try {
             long renewed =
                     tools.attribute(ATTRIBUTE).values().stream()
@@ -20,9 +20,9 @@ final class RunLeases {
                             .mapToLong(Long::parseLong)
                             .max()
                             .orElse(0);
-            return RunCommand.of(Instant.ofEpochSecond(renewed), now);
+            return RunCommandState.of(Instant.ofEpochSecond(renewed), now);
         } catch (ToolException unknown) {
-            return RunCommand.UNKNOWN;
+            return RunCommandState.UNKNOWN;
         }
     }
 

@@ -1,7 +1,7 @@
 package io.systole.pacemaker.migration;
 
 import io.systole.control.definition.Definition;
-import io.systole.control.migration.CheckResult;
+import io.systole.control.migration.PrecheckResult;
 import io.systole.pacemaker.tools.FileStamp;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The names of this host's libvirt domains. Often only root may read a domain's XML; then the name comes from this host's
-/// [CheckReport]. To be used by any thread.
+/// [PrecheckReport]. To be used by any thread.
 final class DomainNames {
     private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
@@ -91,10 +91,11 @@ final class DomainNames {
 
     private void readReport() {
         try {
-            String text = tools.attribute(CheckReport.ATTRIBUTE).getOrDefault(tools.thisNode(), "");
-            for (var report : CheckReport.parse(text).stream().toList())
-                for (CheckResult result : report.results())
-                    if (result instanceof CheckResult.Defined it && !it.domain().isEmpty())
+            String text =
+                    tools.attribute(PrecheckReport.ATTRIBUTE).getOrDefault(tools.thisNode(), "");
+            for (var report : PrecheckReport.parse(text).stream().toList())
+                for (PrecheckResult result : report.results())
+                    if (result instanceof PrecheckResult.Defined it && !it.domain().isEmpty())
                         reported.put(it.resource(), it.domain());
         } catch (ToolException unavailable) {
             // The names known so far remain, and the others are marked as guessed.

@@ -1,7 +1,7 @@
 package io.systole.pacemaker.migration;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.load.LoadMeter;
 import io.systole.control.report.LoadReport;
 import io.systole.control.report.TaskStatus;
@@ -122,7 +122,7 @@ public final class LoadReporter {
     private static List<LoadReport> read(PacemakerTools tools, Element document)
             throws ToolException {
         Map<String, String> texts = tools.attribute(LoadReport.ATTRIBUTE);
-        return CibDocument.clusterNodes(document).keySet().stream()
+        return CibValues.clusterNodes(document).keySet().stream()
                 .flatMap(it -> LoadReport.parse(it, texts.getOrDefault(it.value(), "")).stream())
                 .toList();
     }

@@ -36,7 +36,7 @@ public final class ReportedMigrations {
         var progress = new TreeMap<String, MigrationProgress>();
         for (RecordedMigration migration : running) {
             String ofItsHost = byHost.getOrDefault(migration.host(), "");
-            Optional.ofNullable(ProgressText.read(ofItsHost).get(migration.resource()))
+            Optional.ofNullable(MigrationProgressFormat.read(ofItsHost).get(migration.resource()))
                     .ifPresent(it -> progress.put(migration.resource(), it));
         }
         return progress;
@@ -45,7 +45,7 @@ public final class ReportedMigrations {
     private synchronized Map<String, String> ask() {
         if (System.nanoTime() - askedAt < PAUSE) return reported;
         try {
-            reported = tools.attribute(DepartureReport.ATTRIBUTE);
+            reported = tools.attribute(MigrationReporter.ATTRIBUTE);
         } catch (ToolException unknown) {
             reported = Map.of();
         }

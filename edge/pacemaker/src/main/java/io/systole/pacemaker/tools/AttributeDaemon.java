@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.model.XmlText;
 import io.systole.pacemaker.libqb.IpcClient;
 import io.systole.pacemaker.libqb.IpcException;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.pacemaker.wire.MalformedMessageException;
 import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageReader;
@@ -26,14 +26,14 @@ final class AttributeDaemon implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(30);
 
     private final String service;
-    private final Supplier<Layout> installed;
+    private final Supplier<HeaderLayout> installed;
     private @Nullable IpcClient client;
-    private Layout layout = Layout.UNTIL_3_0_0;
+    private HeaderLayout layout = HeaderLayout.UNTIL_3_0_0;
     private int number;
     private long pausedUntil = System.nanoTime();
 
     /// @param installed asked for each new connection, because Pacemaker may have been upgraded
-    AttributeDaemon(String service, Supplier<Layout> installed) {
+    AttributeDaemon(String service, Supplier<HeaderLayout> installed) {
         this.service = service;
         this.installed = installed;
     }

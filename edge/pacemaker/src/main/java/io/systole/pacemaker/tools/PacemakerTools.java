@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.PastFencing;
 import io.systole.control.view.FenceDevices;
@@ -94,7 +94,7 @@ public final class PacemakerTools {
     /// @return that of the document if there is no DC, or it does not answer
     public CibVersion versionForPatch(Element document) {
         Optional<NodeName> dc =
-                CibDocument.coordinator(document).filter(it -> CibDocument.isMember(document, it));
+                CibValues.coordinator(document).filter(it -> CibValues.isMember(document, it));
         try {
             return CibVersion.of(
                     dc.isEmpty()

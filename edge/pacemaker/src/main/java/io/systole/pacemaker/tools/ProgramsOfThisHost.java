@@ -3,7 +3,7 @@ package io.systole.pacemaker.tools;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.pacemaker.tools.ToolException.Reason;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -22,7 +22,7 @@ final class ProgramsOfThisHost implements Programs {
             new AttributeDaemon(
                     AttributeDaemon.SERVICE,
                     () ->
-                            Layout.of(
+                            HeaderLayout.of(
                                     new PacemakerTools(new ProgramsOfThisHost())
                                             .installedVersion()));
 

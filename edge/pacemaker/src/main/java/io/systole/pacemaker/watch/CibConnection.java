@@ -5,7 +5,7 @@ import io.systole.model.Limits;
 import io.systole.pacemaker.libqb.IpcClient;
 import io.systole.pacemaker.libqb.IpcException;
 import io.systole.pacemaker.wire.CibRequest;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.pacemaker.wire.MalformedMessageException;
 import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageReader;
@@ -23,7 +23,7 @@ final class CibConnection implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final IpcClient client;
-    private final Layout layout;
+    private final HeaderLayout layout;
     private final Limits limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
     private final MessageReader responses = new MessageReader(limits);
     private final MessageReader events = new MessageReader(limits);
@@ -31,12 +31,12 @@ final class CibConnection implements AutoCloseable {
 
     /// @param client newly connected; closed with this
     /// @param firstAnswer how long to wait for it: a manager that knows only the other layout gives none
-    CibConnection(IpcClient client, Layout layout, Duration firstAnswer)
+    CibConnection(IpcClient client, HeaderLayout layout, Duration firstAnswer)
             throws MalformedMessageException {
         this.client = client;
         this.layout = layout;
         ask(
-                layout == Layout.UNTIL_3_0_0
+                layout == HeaderLayout.UNTIL_3_0_0
                         ? CibRequest.REGISTER
                         : CibRequest.REGISTER_WITHOUT_OPTIONS,
                 firstAnswer);

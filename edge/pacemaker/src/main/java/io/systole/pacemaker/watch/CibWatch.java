@@ -5,7 +5,7 @@ import io.systole.model.PacemakerVersion;
 import io.systole.pacemaker.libqb.IpcClient;
 import io.systole.pacemaker.libqb.IpcException;
 import io.systole.pacemaker.watch.CibCopy.Outcome;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.pacemaker.wire.MalformedMessageException;
 import io.systole.pacemaker.wire.Notification;
 import java.time.Duration;
@@ -40,13 +40,13 @@ public final class CibWatch implements AutoCloseable {
 
     private final String service;
     private final Consumer<CibUpdate> listener;
-    private Layout layout;
+    private HeaderLayout layout;
     private Duration firstAnswer = FIRST_ANSWER;
     private volatile Manager manager = Manager.PRESENT;
     private volatile boolean isClosed;
     private volatile Optional<String> problem = Optional.of("not connected yet");
 
-    private CibWatch(String service, Layout layout, Consumer<CibUpdate> listener) {
+    private CibWatch(String service, HeaderLayout layout, Consumer<CibUpdate> listener) {
         this.service = service;
         this.layout = layout;
         this.listener = listener;
@@ -60,7 +60,7 @@ public final class CibWatch implements AutoCloseable {
     /// @param installed spares an attempt in a layout that the manager does not know
     public static CibWatch start(
             String service, Optional<PacemakerVersion> installed, Consumer<CibUpdate> listener) {
-        var watch = new CibWatch(service, Layout.of(installed), listener);
+        var watch = new CibWatch(service, HeaderLayout.of(installed), listener);
         Thread.ofPlatform().name("watch " + service).daemon().start(watch::run);
         return watch;
     }
@@ -159,10 +159,10 @@ public final class CibWatch implements AutoCloseable {
         if (!isClosed) listener.accept(update);
     }
 
-    private static Layout other(Layout layout) {
+    private static HeaderLayout other(HeaderLayout layout) {
         return switch (layout) {
-            case UNTIL_3_0_0 -> Layout.FROM_3_0_1;
-            case FROM_3_0_1 -> Layout.UNTIL_3_0_0;
+            case UNTIL_3_0_0 -> HeaderLayout.FROM_3_0_1;
+            case FROM_3_0_1 -> HeaderLayout.UNTIL_3_0_0;
         };
     }
 

@@ -10,9 +10,9 @@ import java.io.InputStreamReader;
 /// A whole text from another process, put together.
 ///
 /// @param number which a receipt repeats
-public record Message(int number, Layout layout, int flags, MessageText text) {
+public record Message(int number, HeaderLayout layout, int flags, MessageText text) {
     public boolean wantsReceipt() {
-        return Flags.has(flags, Flags.WANTS_RECEIPT);
+        return MessageFlags.has(flags, MessageFlags.WANTS_RECEIPT);
     }
 
     /// @param sender for the error message

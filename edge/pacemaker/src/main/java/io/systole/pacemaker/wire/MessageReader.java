@@ -31,39 +31,40 @@ public final class MessageReader {
     /// @return the message, unless parts of it are still to come
     /// @throws MalformedMessageException if it is none; what had come of it is forgotten
     public Optional<Message> read(byte[] bytes) throws MalformedMessageException {
-        if (bytes.length < Layout.HEADER)
+        if (bytes.length < HeaderLayout.HEADER)
             throw new MalformedMessageException(
                     "%d bytes are too few for a message".formatted(bytes.length));
         var header = ByteBuffer.wrap(bytes).order(LITTLE_ENDIAN);
-        if (header.get(Layout.OLD_VERSION) == 1) return Optional.of(readOld(bytes, header));
-        if (header.get(Layout.VERSION) == 1) return readPart(bytes, header);
+        if (header.get(HeaderLayout.OLD_VERSION) == 1) return Optional.of(readOld(bytes, header));
+        if (header.get(HeaderLayout.VERSION) == 1) return readPart(bytes, header);
         throw new MalformedMessageException("a message of an unknown version");
     }
 
     private Message readOld(byte[] bytes, ByteBuffer header) throws MalformedMessageException {
-        int flags = header.getInt(Layout.OLD_FLAGS);
-        int length = header.getInt(Layout.TEXT_LENGTH);
-        int compressed = header.getInt(Layout.COMPRESSED_LENGTH);
+        int flags = header.getInt(HeaderLayout.OLD_FLAGS);
+        int length = header.getInt(HeaderLayout.TEXT_LENGTH);
+        int compressed = header.getInt(HeaderLayout.COMPRESSED_LENGTH);
         byte[] sent = textOf(bytes, compressed > 0 ? compressed : length);
         if (compressed > 0 && (length < 0 || length > limits.bytes())) throw tooLarge();
         var text =
                 compressed > 0
                         ? MessageText.compressed(sent, Math.max(0, length - 1))
                         : MessageText.plain(withoutZero(sent));
-        return new Message(header.getInt(Layout.NUMBER), Layout.UNTIL_3_0_0, flags, text);
+        return new Message(
+                header.getInt(HeaderLayout.NUMBER), HeaderLayout.UNTIL_3_0_0, flags, text);
     }
 
     private Optional<Message> readPart(byte[] bytes, ByteBuffer header)
             throws MalformedMessageException {
-        int flags = header.getInt(Layout.FLAGS);
-        int number = header.getInt(Layout.NUMBER);
-        byte[] text = withoutZero(textOf(bytes, header.getInt(Layout.TEXT_LENGTH)));
-        if (!Flags.has(flags, Flags.PART)) {
+        int flags = header.getInt(HeaderLayout.FLAGS);
+        int number = header.getInt(HeaderLayout.NUMBER);
+        byte[] text = withoutZero(textOf(bytes, header.getInt(HeaderLayout.TEXT_LENGTH)));
+        if (!MessageFlags.has(flags, MessageFlags.PART)) {
             forgetParts();
             return Optional.of(
-                    new Message(number, Layout.FROM_3_0_1, flags, MessageText.plain(text)));
+                    new Message(number, HeaderLayout.FROM_3_0_1, flags, MessageText.plain(text)));
         }
-        int part = Short.toUnsignedInt(header.getShort(Layout.PART));
+        int part = Short.toUnsignedInt(header.getShort(HeaderLayout.PART));
         if (part == 0) {
             forgetParts();
             numberOfParts = number;
@@ -82,10 +83,11 @@ public final class MessageReader {
         }
         parts.writeBytes(text);
         nextPart++;
-        if (!Flags.has(flags, Flags.LAST_PART)) return Optional.empty();
+        if (!MessageFlags.has(flags, MessageFlags.LAST_PART)) return Optional.empty();
         byte[] whole = parts.toByteArray();
         forgetParts();
-        return Optional.of(new Message(number, Layout.FROM_3_0_1, flags, MessageText.plain(whole)));
+        return Optional.of(
+                new Message(number, HeaderLayout.FROM_3_0_1, flags, MessageText.plain(whole)));
     }
 
     private MalformedMessageException tooLarge() {
@@ -99,12 +101,12 @@ public final class MessageReader {
     }
 
     private static byte[] textOf(byte[] bytes, int length) throws MalformedMessageException {
-        if (length < 0 || length > bytes.length - Layout.HEADER)
+        if (length < 0 || length > bytes.length - HeaderLayout.HEADER)
             throw new MalformedMessageException(
                     "a message of %d bytes says that its text has %d"
                             .formatted(bytes.length, Integer.toUnsignedLong(length)));
         byte[] text = new byte[length];
-        System.arraycopy(bytes, Layout.HEADER, text, 0, length);
+        System.arraycopy(bytes, HeaderLayout.HEADER, text, 0, length);
         return text;
     }
 

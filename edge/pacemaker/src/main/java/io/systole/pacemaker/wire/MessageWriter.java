@@ -29,23 +29,24 @@ public final class MessageWriter {
     ///
     /// @param number     the same for all parts of one text, another one for the next text
     /// @param bufferSize how many bytes the client can take at once
-    public static List<byte[]> event(Layout layout, int number, String text, int bufferSize) {
-        return written(layout, number, Flags.EVENT, text, bufferSize);
+    public static List<byte[]> event(HeaderLayout layout, int number, String text, int bufferSize) {
+        return written(layout, number, MessageFlags.EVENT, text, bufferSize);
     }
 
     /// A message to a service that answers by a response.
     public static List<byte[]> requestWithReceipt(
-            Layout layout, int number, String text, int bufferSize) {
-        return written(layout, number, Flags.WANTS_RECEIPT, text, bufferSize);
+            HeaderLayout layout, int number, String text, int bufferSize) {
+        return written(layout, number, MessageFlags.WANTS_RECEIPT, text, bufferSize);
     }
 
     /// A message to a service.
-    public static List<byte[]> request(Layout layout, int number, String text, int bufferSize) {
+    public static List<byte[]> request(
+            HeaderLayout layout, int number, String text, int bufferSize) {
         return written(layout, number, 0, text, bufferSize);
     }
 
     private static List<byte[]> written(
-            Layout layout, int number, int flags, String text, int bufferSize) {
+            HeaderLayout layout, int number, int flags, String text, int bufferSize) {
         byte[] bytes = text.getBytes(UTF_8);
         return switch (layout) {
             case UNTIL_3_0_0 -> List.of(old(number, flags, bytes, bufferSize));
@@ -64,23 +65,26 @@ public final class MessageWriter {
 
     private static byte[] old(int number, int flags, byte[] text, int bufferSize) {
         int length = text.length + ZERO_BYTE;
-        boolean fits = length <= bufferSize - Layout.HEADER;
+        boolean fits = length <= bufferSize - HeaderLayout.HEADER;
         byte[] body = fits ? text : compressed(text);
         var message = message(number, fits ? length : body.length);
-        message.putInt(Layout.TEXT_LENGTH, length);
-        message.putInt(Layout.COMPRESSED_LENGTH, fits ? 0 : body.length);
-        message.putInt(Layout.OLD_FLAGS, fits ? flags : flags | Flags.COMPRESSED);
-        message.put(Layout.OLD_VERSION, (byte) 1);
-        return message.put(Layout.HEADER, body).array();
+        message.putInt(HeaderLayout.TEXT_LENGTH, length);
+        message.putInt(HeaderLayout.COMPRESSED_LENGTH, fits ? 0 : body.length);
+        message.putInt(HeaderLayout.OLD_FLAGS, fits ? flags : flags | MessageFlags.COMPRESSED);
+        message.put(HeaderLayout.OLD_VERSION, (byte) 1);
+        return message.put(HeaderLayout.HEADER, body).array();
     }
 
     private static List<byte[]> parts(int number, int flags, byte[] text, int bufferSize) {
-        int most = bufferSize - Layout.HEADER - ZERO_BYTE;
+        int most = bufferSize - HeaderLayout.HEADER - ZERO_BYTE;
         if (text.length <= most) return List.of(part(number, flags, 0, text));
         var parts = new ArrayList<byte[]>();
         for (int from = 0; from < text.length; from += most) {
             int to = Math.min(from + most, text.length);
-            int place = to == text.length ? Flags.PART | Flags.LAST_PART : Flags.PART;
+            int place =
+                    to == text.length
+                            ? MessageFlags.PART | MessageFlags.LAST_PART
+                            : MessageFlags.PART;
             byte[] piece = Arrays.copyOfRange(text, from, to);
             parts.add(part(number, flags | place, parts.size(), piece));
         }
@@ -89,20 +93,20 @@ public final class MessageWriter {
 
     private static byte[] part(int number, int flags, int index, byte[] text) {
         var message = message(number, text.length + ZERO_BYTE);
-        message.putInt(Layout.TEXT_LENGTH, text.length + ZERO_BYTE);
-        message.putInt(Layout.FLAGS, flags);
-        message.put(Layout.VERSION, (byte) 1);
-        message.putShort(Layout.PART, (short) index);
-        return message.put(Layout.HEADER, text).array();
+        message.putInt(HeaderLayout.TEXT_LENGTH, text.length + ZERO_BYTE);
+        message.putInt(HeaderLayout.FLAGS, flags);
+        message.put(HeaderLayout.VERSION, (byte) 1);
+        message.putShort(HeaderLayout.PART, (short) index);
+        return message.put(HeaderLayout.HEADER, text).array();
     }
 
     /// Zeros, but for what all layouts have in common.
     private static ByteBuffer message(int number, int bodyLength) {
-        int length = Layout.HEADER + bodyLength;
+        int length = HeaderLayout.HEADER + bodyLength;
         return ByteBuffer.allocate(length)
                 .order(LITTLE_ENDIAN)
-                .putInt(Layout.NUMBER, number)
-                .putInt(Layout.TOTAL_LENGTH, length);
+                .putInt(HeaderLayout.NUMBER, number)
+                .putInt(HeaderLayout.TOTAL_LENGTH, length);
     }
 
     private static byte[] compressed(byte[] text) {

@@ -2,7 +2,7 @@ package io.systole.pacemaker.xen;
 
 import io.systole.control.load.LoadMeter;
 import io.systole.control.report.LoadReport;
-import io.systole.control.xen.Domain;
+import io.systole.control.xen.XenDomain;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
@@ -39,7 +39,7 @@ public final class XenLoad {
             String resource = resources.get(row.group(1));
             if (resource != null) vms.put(resource, counter);
             // A guest that is on its way counts on its other host.
-            else if (Domain.guest(row.group(1)).equals(row.group(1))) {
+            else if (XenDomain.guest(row.group(1)).equals(row.group(1))) {
                 otherSeconds += counter.cpuSeconds();
                 otherMemory +=
                         row.group(2).equals("0") && !isDom0Fixed ? dom0Uses : counter.memory();

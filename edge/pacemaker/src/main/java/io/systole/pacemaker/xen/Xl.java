@@ -1,7 +1,7 @@
 package io.systole.pacemaker.xen;
 
-import io.systole.control.xen.Domain;
-import io.systole.control.xen.Domain.State;
+import io.systole.control.xen.XenDomain;
+import io.systole.control.xen.XenDomain.State;
 import io.systole.pacemaker.tools.RootHelper;
 import java.io.IOException;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class Xl {
         return new Xl(RootHelper.at(SOCKET));
     }
 
-    public List<Domain> list() throws IOException {
+    public List<XenDomain> list() throws IOException {
         String[] parts = script.run("xl", "list").split("(?m)^--$", -1);
         if (parts.length != 3 || !ROW.matcher(parts[1]).find())
             throw new IOException("`xl list` answers in an unknown form");
@@ -36,12 +36,12 @@ public final class Xl {
     }
 
     /// @param sent the words in the command lines of all senders
-    private static Domain domain(MatchResult row, List<String> sent) {
+    private static XenDomain domain(MatchResult row, List<String> sent) {
         String name = row.group(1);
         String id = row.group(2);
         boolean isSent =
-                sent.contains(id) || sent.contains(name) || sent.contains(Domain.guest(name));
-        return new Domain(name, Integer.parseInt(id), state(row.group(3)), isSent);
+                sent.contains(id) || sent.contains(name) || sent.contains(XenDomain.guest(name));
+        return new XenDomain(name, Integer.parseInt(id), state(row.group(3)), isSent);
     }
 
     /// The columns: running, blocked, paused, shut down, the reason for that, dying.
@@ -57,7 +57,7 @@ public final class Xl {
     }
 
     /// By its id: a retry may have given the name to another domain.
-    void destroy(Domain leftover) throws IOException {
+    void destroy(XenDomain leftover) throws IOException {
         script.run("xl", "destroy " + leftover.id() + " " + leftover.name());
     }
 }

@@ -7,7 +7,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.facts.DefectFinder;
-import io.systole.control.migration.CheckResult;
+import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MigrationProblem.Kind;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
@@ -31,9 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FactReporterTest implements TaskStatus {
     private static final NodeName KVM1 = new NodeName("kvm1");
     private static final NodeName KVM2 = new NodeName("kvm2");
-    private static final CheckResult DEFINED = new CheckResult.Defined("web", "1", "www");
-    private static final CheckResult MISSING =
-            new CheckResult.Lacks("web", Kind.DEFINITION_MISSING, "/etc/web.xml");
+    private static final PrecheckResult DEFINED = new PrecheckResult.Defined("web", "1", "www");
+    private static final PrecheckResult MISSING =
+            new PrecheckResult.Lacks("web", Kind.DEFINITION_MISSING, "/etc/web.xml");
     private static final String DOCUMENT =
             """
             <cib validate-with='pacemaker-3.9' crm_feature_set='3.19.0' have-quorum='1' dc-uuid='1'><configuration>
@@ -98,7 +98,7 @@ class FactReporterTest implements TaskStatus {
 
     @Test
     void aGuestIsKnownByItsNameOnTheSourceWhateverTheFileHereSays() {
-        var other = new CheckResult.Defined("web", "2", "shop");
+        var other = new PrecheckResult.Defined("web", "2", "shop");
         check(other);
         check(other);
         assertEquals("web other-name shop", inCib);
@@ -184,7 +184,7 @@ class FactReporterTest implements TaskStatus {
         document = parse(running.replace("FACTS", value));
     }
 
-    private void check(CheckResult result) {
+    private void check(PrecheckResult result) {
         reporter.checked(
                 snapshot(),
                 DefectFinder.Vm.all(snapshot(), KVM2),

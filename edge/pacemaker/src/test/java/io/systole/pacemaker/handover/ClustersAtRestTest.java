@@ -127,10 +127,11 @@ class ClustersAtRestTest {
                 String name = policy + " " + cluster.name();
                 if (DISTURBANCE.matcher(graphs.of(cluster, policy)).find()) disturbed.add(name);
                 var forecaster = forecaster(cluster, features);
-                var systole = new Planner.Systole(policy);
+                var systole = new PlanSource.Systole(policy);
                 // crm_simulate is slow, and what it plans can only take a refusal away.
-                if (!forecaster.forecast(new Planner.Running(), systole).needsConsent()) continue;
-                Forecast forecast = forecaster.forecast(new Planner.Stock(), systole);
+                if (!forecaster.forecast(new PlanSource.Running(), systole).needsConsent())
+                    continue;
+                HandoverForecast forecast = forecaster.forecast(new PlanSource.Stock(), systole);
                 if (!forecast.needsConsent()) continue;
                 if (!disturbed.contains(name) && isExcused.test(cluster)) {
                     System.out.println(name + ": refused for its masked secrets");
@@ -146,9 +147,9 @@ class ClustersAtRestTest {
         assertEquals(disturbed, refused);
     }
 
-    private static Forecaster forecaster(Cluster cluster, String features) {
+    private static HandoverForecaster forecaster(Cluster cluster, String features) {
         var stock = new StockScheduler(PROGRAMS.resolve("crm_simulate"));
-        return new Forecaster(
+        return new HandoverForecaster(
                 new PacemakerTools((_, command) ->
                         new Programs.Result(
                                 0,

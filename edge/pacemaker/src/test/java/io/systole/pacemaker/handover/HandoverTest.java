@@ -31,7 +31,7 @@ class HandoverTest {
             new Handover(
                     new PacemakerTools(cluster),
                     new SchedulerSwitch(cluster, Path.of("/usr/lib/systole")),
-                    new Forecaster(
+                    new HandoverForecaster(
                             new PacemakerTools(cluster),
                             _ -> cluster.stockGraph(),
                             InstantSource.system()),

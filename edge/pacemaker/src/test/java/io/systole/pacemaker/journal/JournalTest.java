@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.patch.Patch;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.history.CibUpdate;
@@ -101,7 +101,7 @@ class JournalTest {
 
     private void assertKnown(CibUpdate expected, Instant moment) throws IOException {
         Element found = document(moment);
-        assertTrue(Edit.same(expected.document(), found), found::toString);
+        assertTrue(TreeEdit.same(expected.document(), found), found::toString);
     }
 
     @Test
@@ -166,7 +166,7 @@ class JournalTest {
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(channel.size() - 5);
         }
-        assertFalse(Edit.same(known.document(), document(minute(1))));
+        assertFalse(TreeEdit.same(known.document(), document(minute(1))));
         assertKnown(latest, minute(3));
         assertEquals(List.of(minute(0)), reader.gaps().stream().map(JournalGap::from).toList());
     }
@@ -204,7 +204,7 @@ class JournalTest {
         try (var journal = journal()) {
             journal.write(minute(0), result(1, 1, "start", 0));
             CibUpdate known = latest;
-            Element empty = Edit.without(known.document(), child -> child.is("status"));
+            Element empty = TreeEdit.without(known.document(), child -> child.is("status"));
             journal.write(minute(1), new CibUpdate(empty, Optional.empty()));
             journal.write(minute(2), new CibUpdate(known.document(), Optional.empty()));
         }

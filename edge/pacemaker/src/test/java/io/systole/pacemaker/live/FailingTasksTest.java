@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.checkup.Checkup;
-import io.systole.control.checkup.Examined;
+import io.systole.control.diagnosis.ClusterDiagnosis;
+import io.systole.control.diagnosis.DiagnosisContext;
 import io.systole.control.output.AnsiColors;
 import io.systole.control.output.StatusTable;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.HostChecks;
+import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.Reported;
-import io.systole.control.report.RunCommand;
+import io.systole.control.report.RunCommandState;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.status.ClusterStatus;
@@ -120,16 +120,16 @@ class FailingTasksTest {
                 new DaemonReports(
                         Optional.empty(),
                         new Reported.Known<>(List.of()),
-                        HostChecks.NONE,
+                        HostPrechecks.NONE,
                         FailingTasks.of(tools, DOCUMENT, Optional.empty()),
-                        RunCommand.UNKNOWN);
+                        RunCommandState.UNKNOWN);
         var snapshot = new Snapshot(DOCUMENT, Instant.EPOCH, _ -> Policy.CONTINUITY, reports);
         var view = ClusterView.of(snapshot);
         var status = ClusterStatus.of(snapshot, view, Map.of());
         String text = StatusTable.of(status, view, AnsiColors.NONE, Display.PORTABLE);
         assertTrue(text.contains("systoled on kvm1: The disk is full. See df."), text);
         var examined =
-                new Examined(
+                new DiagnosisContext(
                         snapshot,
                         status,
                         List.of(),
@@ -137,7 +137,7 @@ class FailingTasksTest {
                         new Reported.Known<>(List.of()),
                         Optional.empty());
         assertTrue(
-                Checkup.of(examined).stream()
+                ClusterDiagnosis.of(examined).stream()
                         .map(it -> it.what() + " " + it.why())
                         .anyMatch("systoled on kvm1: The disk is full. See df."::equals));
     }

@@ -19,7 +19,7 @@ class LatestDocumentTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private final String service =
             "systole-slow-" + ProcessHandle.current().pid() + "-" + System.nanoTime();
-    private final LatestDocument latest = new LatestDocument();
+    private final LatestCib latest = new LatestCib();
 
     @BeforeEach
     void libqbIsHere() {

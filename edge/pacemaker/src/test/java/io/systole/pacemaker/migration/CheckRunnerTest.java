@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.HostChecks;
-import io.systole.control.report.MissedCheck;
+import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Request;
@@ -112,7 +112,7 @@ class CheckRunnerTest {
         return new Snapshot(document, now, _ -> Policy.CONTINUITY);
     }
 
-    private CheckRunner start(String host, RootHelper helper) {
+    private PrecheckRunner start(String host, RootHelper helper) {
         var status =
                 new TaskStatus() {
                     @Override
@@ -133,7 +133,7 @@ class CheckRunnerTest {
                         status,
                         log::add);
         var runner =
-                new CheckRunner(
+                new PrecheckRunner(
                         new NodeName(host),
                         tools(host),
                         helper,
@@ -146,8 +146,8 @@ class CheckRunnerTest {
         return runner;
     }
 
-    private HostChecks checks() {
-        return new ReportedChecks(tools("kvm1"), () -> now).of(document);
+    private HostPrechecks checks() {
+        return new ReportedPrechecks(tools("kvm1"), () -> now).of(document);
     }
 
     /// None of them may refuse the drain.
@@ -192,7 +192,7 @@ class CheckRunnerTest {
         var runner =
                 start("kvm1", answering("defines 1 www", "untested kvm2 no answer within 3 s"));
         start("kvm2", _ -> "ok");
-        now = now.plus(CheckRunner.INTERVAL);
+        now = now.plus(PrecheckRunner.INTERVAL);
         runner.update();
         assertEquals(
                 List.of(
@@ -217,8 +217,8 @@ class CheckRunnerTest {
                                 "|web defines 1 www|web found unmanaged|* unchecked connection-pending kvm2"),
                 firstReport::join);
         assertEquals(
-                List.of(MissedCheck.Reason.NO_REPORT),
-                checks().missed().stream().map(MissedCheck::reason).toList());
+                List.of(MissedPrecheck.Reason.NO_REPORT),
+                checks().missed().stream().map(MissedPrecheck::reason).toList());
     }
 
     @Test
@@ -227,13 +227,13 @@ class CheckRunnerTest {
                 Files.readString(StandIns.SCRIPTS.resolve("systoled.service"))
                         .contains(
                                 "--private --name "
-                                        + CheckReport.ENDED
+                                        + PrecheckReport.ENDED
                                         + " --update \"$$(date +%%s)\""));
         start("kvm1", WELL);
         RootHelper other = answering("defines 2 www", "");
         start("kvm2", other);
         attributes.put(
-                CheckReport.ENDED,
+                PrecheckReport.ENDED,
                 new ConcurrentHashMap<>(Map.of("kvm2", "" + now.getEpochSecond())));
         assertEquals(
                 List.of(

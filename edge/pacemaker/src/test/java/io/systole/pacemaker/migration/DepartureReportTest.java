@@ -71,13 +71,13 @@ class DepartureReportTest {
                 "");
     }
 
-    private DepartureReport report() {
+    private MigrationReporter report() {
         RootHelper helper =
                 request -> {
                     requests.add(request);
                     return "ok";
                 };
-        return new DepartureReport(
+        return new MigrationReporter(
                 XEN1,
                 new PacemakerTools(this::run),
                 new LocalHypervisor(this::run, helper, directory.resolve("pacemaker.log")),
@@ -135,7 +135,7 @@ class DepartureReportTest {
 
     /// The first answer may come too late on a busy machine.
     private static void updateUntil(
-            DepartureReport report, Snapshot cluster, BooleanSupplier isDone) {
+            MigrationReporter report, Snapshot cluster, BooleanSupplier isDone) {
         for (int i = 0; i < 30 && !isDone.getAsBoolean(); i++) report.update(cluster);
     }
 

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.load.ClusterLoad;
 import io.systole.control.load.HostLoad;
-import io.systole.control.load.Loads;
 import io.systole.control.report.LoadReport;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -210,7 +210,7 @@ class LoadReporterTest {
     private HostLoad load() {
         var places = new HashMap<String, NodeName>();
         vms.keySet().forEach(it -> places.put(it, HOST));
-        return Loads.of(List.of(report()), places).load(HOST);
+        return ClusterLoad.of(List.of(report()), places).load(HOST);
     }
 
     @ParameterizedTest
@@ -323,7 +323,7 @@ class LoadReporterTest {
 
     @Test
     void aDomainWithAnUnreadableXmlIsFoundByTheCheckReport() throws IOException {
-        attributes.put(CheckReport.ATTRIBUTE, "1 0 boot|db defines 1 database");
+        attributes.put(PrecheckReport.ATTRIBUTE, "1 0 boot|db defines 1 database");
         start("db", 8).domain = "database";
         sample(3);
         assertEquals(8, report().vms().getFirst().demand().cores());

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.migration.CheckResult;
+import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MigrationProblem;
-import io.systole.control.report.MissedCheck;
+import io.systole.control.report.MissedPrecheck;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import java.io.StringReader;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 /// xen2 has reported that the disk of `web` is missing there.
 class ReportedChecksTest {
     private static final Instant REPORTED = Instant.parse("2026-01-05T08:00:00Z");
-    private static final CheckResult MISSING =
-            new CheckResult.Lacks("web", MigrationProblem.Kind.FILE_MISSING, "/srv/my web.img");
+    private static final PrecheckResult MISSING =
+            new PrecheckResult.Lacks("web", MigrationProblem.Kind.FILE_MISSING, "/srv/my web.img");
     private static final Element DOCUMENT =
             ((XmlTreeReader.Parsed.Tree)
                             XmlTreeReader.parse(
@@ -37,7 +37,7 @@ class ReportedChecksTest {
                     .root();
 
     private final Map<String, String> attributes =
-            new HashMap<>(Map.of(CheckReport.ATTRIBUTE, report(0)));
+            new HashMap<>(Map.of(PrecheckReport.ATTRIBUTE, report(0)));
     private Instant now = REPORTED;
     private boolean answers;
 
@@ -45,8 +45,8 @@ class ReportedChecksTest {
     private String failing = "";
 
     /// Each call takes two seconds.
-    private final ReportedChecks checks =
-            new ReportedChecks(
+    private final ReportedPrechecks checks =
+            new ReportedPrechecks(
                     new PacemakerTools((_, command) -> {
                         now = now.plusSeconds(2);
                         String name = command.get(command.indexOf("--name") + 1);
@@ -54,7 +54,7 @@ class ReportedChecksTest {
                         if (command.contains("--update")) attributes.put(name, command.getLast());
                         if (command.contains("--update") && answers)
                             attributes.put(
-                                    CheckReport.ATTRIBUTE,
+                                    PrecheckReport.ATTRIBUTE,
                                     report(Long.parseLong(command.getLast())));
                         return new Programs.Result(
                                 0,
@@ -65,15 +65,15 @@ class ReportedChecksTest {
                     () -> now);
 
     private static String report(long request) {
-        return new CheckReport(REPORTED, request, "b00t", List.of(MISSING)).format();
+        return new PrecheckReport(REPORTED, request, "b00t", List.of(MISSING)).format();
     }
 
     private List<String> findings() {
         return checks.of(DOCUMENT).problems().stream().map(MigrationProblem::sentence).toList();
     }
 
-    private List<MissedCheck.Reason> missed() {
-        return checks.of(DOCUMENT).missed().stream().map(MissedCheck::reason).toList();
+    private List<MissedPrecheck.Reason> missed() {
+        return checks.of(DOCUMENT).missed().stream().map(MissedPrecheck::reason).toList();
     }
 
     @Test
@@ -93,7 +93,7 @@ class ReportedChecksTest {
         assertEquals(1, findings().size());
         assertEquals(
                 "The checks on xen2 are late, so earlier findings are used.",
-                MissedCheck.warnings(checks.of(DOCUMENT).missed()).getFirst().sentence());
+                MissedPrecheck.warnings(checks.of(DOCUMENT).missed()).getFirst().sentence());
     }
 
     @Test
@@ -101,33 +101,33 @@ class ReportedChecksTest {
         failing = "--update";
         checks.repeat(DOCUMENT);
         assertEquals(1, findings().size());
-        assertEquals(List.of(MissedCheck.Reason.NOT_ASKED), missed());
+        assertEquals(List.of(MissedPrecheck.Reason.NOT_ASKED), missed());
         failing = "--query";
-        assertEquals(List.of(MissedCheck.Reason.REPORTS_UNREADABLE), missed());
+        assertEquals(List.of(MissedPrecheck.Reason.REPORTS_UNREADABLE), missed());
     }
 
     @Test
     void aReportThatIsTooLongSaysSoAndFitsAnArgument() {
         var wide =
-                new CheckResult.Lacks(
+                new PrecheckResult.Lacks(
                         "web", MigrationProblem.Kind.FILE_MISSING, "/" + "\u30c7".repeat(100));
         String text =
-                new CheckReport(REPORTED, 0, "b00t", Collections.nCopies(1000, wide)).format();
+                new PrecheckReport(REPORTED, 0, "b00t", Collections.nCopies(1000, wide)).format();
         assertTrue(text.getBytes(StandardCharsets.UTF_8).length < 128 * 1024);
-        attributes.put(CheckReport.ATTRIBUTE, text);
-        assertEquals(List.of(MissedCheck.Reason.TRUNCATED), missed());
+        attributes.put(PrecheckReport.ATTRIBUTE, text);
+        assertEquals(List.of(MissedPrecheck.Reason.TRUNCATED), missed());
     }
 
     @Test
     void anOldOrMalformedReportIsIgnored() {
         now = REPORTED.plus(Duration.ofMinutes(16));
         assertEquals(List.of(), findings());
-        assertEquals(List.of(MissedCheck.Reason.NO_REPORT), missed());
+        assertEquals(List.of(MissedPrecheck.Reason.NO_REPORT), missed());
 
         now = REPORTED;
-        attributes.put(CheckReport.ATTRIBUTE, "soon 0 b00t|web file-missing /a");
+        attributes.put(PrecheckReport.ATTRIBUTE, "soon 0 b00t|web file-missing /a");
         assertEquals(List.of(), findings());
-        attributes.put(CheckReport.ATTRIBUTE, report(0) + "||web|web cpu-differs x");
+        attributes.put(PrecheckReport.ATTRIBUTE, report(0) + "||web|web cpu-differs x");
         assertEquals(1, findings().size());
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.pacemaker.libqb.IpcConnection;
 import io.systole.pacemaker.libqb.IpcServer;
 import io.systole.pacemaker.libqb.Libqb;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.pacemaker.wire.MalformedMessageException;
 import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageReader;
@@ -29,13 +29,13 @@ class AttributeDaemonTest {
 
     /// Answers as Pacemaker 2.1.5 and 3.0.0 do.
     private final class FakeDaemon implements AutoCloseable {
-        private final Layout layout;
+        private final HeaderLayout layout;
         private final IpcServer server =
                 new IpcServer(
                         service, IpcServer.Transport.SHARED_MEMORY, 8 * BUFFER, this::received);
         private final Thread thread;
 
-        FakeDaemon(Layout layout) {
+        FakeDaemon(HeaderLayout layout) {
             this.layout = layout;
             thread = Thread.ofPlatform().start(server::run);
         }
@@ -77,7 +77,7 @@ class AttributeDaemonTest {
 
     @ParameterizedTest
     @EnumSource
-    void emptyAndDeletedValuesAreLeftOut(Layout layout) throws InterruptedException {
+    void emptyAndDeletedValuesAreLeftOut(HeaderLayout layout) throws InterruptedException {
         try (var _ = new FakeDaemon(layout);
                 var client = new AttributeDaemon(service, () -> layout)) {
             assertEquals(Optional.of(Map.of("n1", "a \"b\"", "n4", LARGE)), client.query("known"));
@@ -87,10 +87,10 @@ class AttributeDaemonTest {
 
     @Test
     void aDaemonThatIsGoneIsNoEmptyAnswerAndItsSuccessorIsAsked() throws InterruptedException {
-        try (var client = new AttributeDaemon(service, () -> Layout.UNTIL_3_0_0)) {
+        try (var client = new AttributeDaemon(service, () -> HeaderLayout.UNTIL_3_0_0)) {
             assertEquals(Optional.empty(), client.query("unknown"));
             for (int start = 0; start < 2; start++) {
-                try (var _ = new FakeDaemon(Layout.UNTIL_3_0_0)) {
+                try (var _ = new FakeDaemon(HeaderLayout.UNTIL_3_0_0)) {
                     assertEquals(Optional.of(Map.of()), client.query("unknown"));
                 }
                 assertEquals(Optional.empty(), client.query("unknown"));
@@ -100,8 +100,8 @@ class AttributeDaemonTest {
 
     @Test
     void aSilentDaemonIsNotAskedAgainAtOnce() throws InterruptedException {
-        try (var _ = new FakeDaemon(Layout.FROM_3_0_1);
-                var client = new AttributeDaemon(service, () -> Layout.UNTIL_3_0_0)) {
+        try (var _ = new FakeDaemon(HeaderLayout.FROM_3_0_1);
+                var client = new AttributeDaemon(service, () -> HeaderLayout.UNTIL_3_0_0)) {
             assertEquals(Optional.empty(), client.query("known"));
             assertEquals(Optional.empty(), client.query("known"));
             assertEquals(1, queries.get());

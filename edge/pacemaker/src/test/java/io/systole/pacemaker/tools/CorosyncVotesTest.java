@@ -3,7 +3,7 @@ package io.systole.pacemaker.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.control.quorum.QuorumLoss;
-import io.systole.control.quorum.Shutdown;
+import io.systole.control.quorum.ShutdownSafety;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +13,11 @@ class CorosyncVotesTest {
     private static final NodeName A = new NodeName("a");
     private static final NodeName B = new NodeName("b");
 
-    private static Shutdown shutdown(NodeName host, String output) {
+    private static ShutdownSafety shutdown(NodeName host, String output) {
         var votes =
                 CorosyncVotes.ask(
                         (_, _) -> new Programs.Result(0, output, ""), Map.of(A, "1", B, "2"));
-        return Shutdown.of(host, List.of(), votes, QuorumLoss.STOP);
+        return ShutdownSafety.of(host, List.of(), votes, QuorumLoss.STOP);
     }
 
     private static String output(int expected, int needed, String flags, String... members) {
@@ -33,26 +33,27 @@ class CorosyncVotesTest {
                 .formatted(expected, needed, flags, String.join("\n", members).indent(9));
     }
 
-    private static Shutdown costs(int left, int needed) {
-        return new Shutdown.CostsQuorum(List.of(), left, needed, QuorumLoss.STOP);
+    private static ShutdownSafety costs(int left, int needed) {
+        return new ShutdownSafety.CostsQuorum(List.of(), left, needed, QuorumLoss.STOP);
     }
 
     @Test
     void oneOfTwoHostsMayGoOnlyWithTwoNode() {
         String[] members = {"1  1 10.0.0.1 (local)", "2  1 10.0.0.2"};
         assertEquals(
-                new Shutdown.Harmless(true),
+                new ShutdownSafety.Harmless(true),
                 shutdown(B, output(2, 1, "2Node Quorate WaitForAll", members)));
         assertEquals(costs(1, 2), shutdown(B, output(2, 2, "Quorate", members)));
         assertEquals(
-                new Shutdown.Tie(), shutdown(B, output(2, 2, "Quorate AutoTieBreaker", members)));
+                new ShutdownSafety.Tie(),
+                shutdown(B, output(2, 2, "Quorate AutoTieBreaker", members)));
     }
 
     @Test
     void votesAreCountedAndNotHosts() {
         String output = output(3, 2, "Quorate", "1  2 10.0.0.1 (local)", "2  1 10.0.0.2");
         assertEquals(costs(1, 2), shutdown(A, output));
-        assertEquals(new Shutdown.Harmless(false), shutdown(B, output));
+        assertEquals(new ShutdownSafety.Harmless(false), shutdown(B, output));
     }
 
     @Test
@@ -65,15 +66,15 @@ class CorosyncVotesTest {
                         "1  1  A,V,NMW 10.0.0.1 (local)",
                         "2  1  A,NV,NMW 10.0.0.2",
                         "0  1  Qdevice");
-        assertEquals(new Shutdown.Harmless(false), shutdown(B, output));
+        assertEquals(new ShutdownSafety.Harmless(false), shutdown(B, output));
         assertEquals(costs(1, 2), shutdown(A, output));
     }
 
     @Test
     void whatCorosyncDoesNotReportIsUnknown() {
-        assertEquals(new Shutdown.Unknown(), shutdown(A, "Cannot initialize CMAP service"));
+        assertEquals(new ShutdownSafety.Unknown(), shutdown(A, "Cannot initialize CMAP service"));
         assertEquals(
-                new Shutdown.Unknown(),
+                new ShutdownSafety.Unknown(),
                 shutdown(A, output(2, 2, "Quorate", "7  1 10.0.0.7", "2  1 10.0.0.2")));
     }
 }

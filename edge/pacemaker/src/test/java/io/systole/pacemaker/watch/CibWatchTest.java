@@ -8,7 +8,7 @@ import io.systole.control.history.CibUpdate;
 import io.systole.model.PacemakerVersion;
 import io.systole.pacemaker.libqb.Libqb;
 import io.systole.pacemaker.watch.FakeCibManager.Chapter;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -52,7 +52,7 @@ class CibWatchTest {
 
     @ParameterizedTest
     @EnumSource
-    void eachChangeIsReportedAndAGapIsFilledByReadingAgain(Layout layout) throws Exception {
+    void eachChangeIsReportedAndAGapIsFilledByReadingAgain(HeaderLayout layout) throws Exception {
         String refused = change(1, 2, "<no/>").replace("cib_rc=\"0\"", "cib_rc=\"-5\"");
         String large = "<large text=\"%s\"/>".formatted("0123456789".repeat(60_000));
         var first =
@@ -80,7 +80,7 @@ class CibWatchTest {
         try (var _ =
                         new FakeCibManager(
                                 service,
-                                Layout.UNTIL_3_0_0,
+                                HeaderLayout.UNTIL_3_0_0,
                                 new Chapter(document(1), List.of(unknown)),
                                 new Chapter(document(2), List.of()));
                 var _ = CibWatch.start(service, updates::add)) {
@@ -93,10 +93,10 @@ class CibWatchTest {
     void whenTheManagerIsGoneTheNextOneIsAskedThoughItsVersionMayBeTheSame() throws Exception {
         try (var watch = CibWatch.start(service, updates::add)) {
             var chapter = new Chapter(document(1), List.of());
-            try (var _ = new FakeCibManager(service, Layout.UNTIL_3_0_0, chapter)) {
+            try (var _ = new FakeCibManager(service, HeaderLayout.UNTIL_3_0_0, chapter)) {
                 assertEquals("0.1.1 read", next());
             }
-            try (var _ = new FakeCibManager(service, Layout.UNTIL_3_0_0, chapter)) {
+            try (var _ = new FakeCibManager(service, HeaderLayout.UNTIL_3_0_0, chapter)) {
                 assertEquals("0.1.1 read", next());
                 assertTrue(watch.problem().isEmpty());
             }
@@ -107,7 +107,9 @@ class CibWatchTest {
     void aNewManagerIsGreetedOnceAndWithoutOptions() throws Exception {
         try (var manager =
                         new FakeCibManager(
-                                service, Layout.FROM_3_0_1, new Chapter(document(1), List.of()));
+                                service,
+                                HeaderLayout.FROM_3_0_1,
+                                new Chapter(document(1), List.of()));
                 var _ = CibWatch.start(service, PacemakerVersion.parse("3.0.1"), updates::add)) {
             assertEquals("0.1.1 read", next());
             var greetings = manager.heard.stream().filter(it -> it.contains("register")).toList();

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.pacemaker.libqb.IpcConnection;
 import io.systole.pacemaker.libqb.IpcServer;
-import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.pacemaker.wire.MalformedMessageException;
 import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageReader;
@@ -21,7 +21,7 @@ final class FakeCibManager implements AutoCloseable {
     /// @param changes notifications as XML
     record Chapter(String document, List<String> changes) {}
 
-    private final Layout layout;
+    private final HeaderLayout layout;
     private final Queue<Chapter> chapters;
     private final IpcServer server;
     private final Thread thread;
@@ -29,7 +29,7 @@ final class FakeCibManager implements AutoCloseable {
     /// All that clients have said, in any layout.
     final List<String> heard = new CopyOnWriteArrayList<>();
 
-    FakeCibManager(String name, Layout layout, Chapter... chapters) {
+    FakeCibManager(String name, HeaderLayout layout, Chapter... chapters) {
         this.layout = layout;
         this.chapters = new ArrayDeque<>(List.of(chapters));
         server = new IpcServer(name, IpcServer.Transport.SHARED_MEMORY, BUFFER, this::received);

@@ -41,7 +41,7 @@ class MessagesTest {
 
     @ParameterizedTest
     @EnumSource
-    void aTextArrivesAsItWasSent(Layout layout) throws Exception {
+    void aTextArrivesAsItWasSent(HeaderLayout layout) throws Exception {
         for (String text : new String[] {"<a/>", longText()}) {
             var message = readAll(MessageWriter.event(layout, 7, text, BUFFER)).orElseThrow();
             assertEquals(text, new String(message.text().whole(), UTF_8));
@@ -52,28 +52,32 @@ class MessagesTest {
 
     @ParameterizedTest
     @EnumSource
-    void nothingIsLongerThanTheBufferOfTheClient(Layout layout) {
+    void nothingIsLongerThanTheBufferOfTheClient(HeaderLayout layout) {
         for (byte[] frame : MessageWriter.event(layout, 1, longText(), BUFFER))
             assertTrue(frame.length <= BUFFER, frame.length + " bytes");
     }
 
     @Test
     void theOldLayoutPacksOnlyWhatDoesNotFit() {
-        var header = header(MessageWriter.event(Layout.UNTIL_3_0_0, 1, "<a/>", BUFFER).getFirst());
+        var header =
+                header(MessageWriter.event(HeaderLayout.UNTIL_3_0_0, 1, "<a/>", BUFFER).getFirst());
         assertEquals(5, header.getInt(24), "length with the zero byte");
         assertEquals(0, header.getInt(28), "length if packed");
         assertEquals(0x10000, header.getInt(32), "flags: an event");
         assertEquals(1, header.get(36), "version");
         assertEquals(45, header.getInt(8), "length of everything");
 
-        header = header(MessageWriter.event(Layout.UNTIL_3_0_0, 1, longText(), BUFFER).getFirst());
+        header =
+                header(
+                        MessageWriter.event(HeaderLayout.UNTIL_3_0_0, 1, longText(), BUFFER)
+                                .getFirst());
         assertEquals(0x10001, header.getInt(32), "flags: an event, packed");
         assertEquals(longText().getBytes(UTF_8).length + 1, header.getInt(24));
     }
 
     @Test
     void theNewLayoutNumbersItsParts() {
-        var parts = MessageWriter.event(Layout.FROM_3_0_1, 3, longText(), BUFFER);
+        var parts = MessageWriter.event(HeaderLayout.FROM_3_0_1, 3, longText(), BUFFER);
         assertEquals(4, parts.size());
         for (int i = 0; i < parts.size(); i++) {
             var header = header(parts.get(i));
@@ -127,7 +131,7 @@ class MessagesTest {
 
     private static byte[] compressedRequest(String document) {
         String text = "<q crm_task='pe_calc'><crm_xml>" + document + "</crm_xml></q>";
-        return MessageWriter.request(Layout.UNTIL_3_0_0, 1, text, BUFFER).getFirst();
+        return MessageWriter.request(HeaderLayout.UNTIL_3_0_0, 1, text, BUFFER).getFirst();
     }
 
     private static ByteBuffer header(byte[] frame) {
@@ -136,7 +140,7 @@ class MessagesTest {
 
     @Test
     void aPartOutOfTurnIsRefusedAndTheNextMessageIsRead() throws Exception {
-        var parts = MessageWriter.event(Layout.FROM_3_0_1, 3, longText(), BUFFER);
+        var parts = MessageWriter.event(HeaderLayout.FROM_3_0_1, 3, longText(), BUFFER);
         var reader = new MessageReader();
         reader.read(parts.get(0));
         assertThrows(MalformedMessageException.class, () -> reader.read(parts.get(2)));
@@ -150,7 +154,8 @@ class MessagesTest {
         long seed = Long.getLong("systole.random.seed", new Random().nextLong());
         var random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
-            Layout layout = random.nextBoolean() ? Layout.UNTIL_3_0_0 : Layout.FROM_3_0_1;
+            HeaderLayout layout =
+                    random.nextBoolean() ? HeaderLayout.UNTIL_3_0_0 : HeaderLayout.FROM_3_0_1;
             String text = "<a>%s</a>".formatted("x".repeat(random.nextInt(300)));
             byte[] frame =
                     MessageWriter.event(layout, i, text, random.nextInt(100, 1000)).getFirst();
@@ -169,7 +174,7 @@ class MessagesTest {
 
     @ParameterizedTest
     @EnumSource
-    void aMessageBeyondTheLimitIsRefusedOnceAndTheNextIsRead(Layout layout) throws Exception {
+    void aMessageBeyondTheLimitIsRefusedOnceAndTheNextIsRead(HeaderLayout layout) throws Exception {
         var reader = new MessageReader(new Limits(1_000_000));
         var refusals = new ArrayList<String>();
         for (byte[] part : MessageWriter.request(layout, 1, "x".repeat(2_000_000), 128 * 1024)) {

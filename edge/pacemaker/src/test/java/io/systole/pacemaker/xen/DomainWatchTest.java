@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.live.FailingTasks;
 import io.systole.pacemaker.tools.PacemakerTools;
@@ -51,8 +51,8 @@ class DomainWatchTest {
     private final class Host {
         final String name;
         final PacemakerTools tools = new PacemakerTools((_, command) -> attrdUpdater(command));
-        final DomainWatch watch =
-                new DomainWatch(
+        final XenDomainMonitor watch =
+                new XenDomainMonitor(
                         new Xl(this::script),
                         tools,
                         () -> document,
@@ -116,8 +116,8 @@ class DomainWatchTest {
     }
 
     private List<String> reported() {
-        return new ReportedDomains(xen1.tools, () -> now)
-                .troubles(document).stream().map(DomainTrouble::sentence).toList();
+        return new ReportedXenDomains(xen1.tools, () -> now)
+                .troubles(document).stream().map(LeftoverDomain::sentence).toList();
     }
 
     private void assertKept(String... reasons) {
@@ -265,10 +265,10 @@ class DomainWatchTest {
                                 "name=\"a\" host=\"xen2\" value=\"%s\""
                                         .formatted(
                                                 xen2.tools
-                                                        .attribute(SightingText.ATTRIBUTE)
+                                                        .attribute(XenReportFormat.ATTRIBUTE)
                                                         .get("xen2")),
                                 ""));
-        var reported = new ReportedDomains(tools, () -> now);
+        var reported = new ReportedXenDomains(tools, () -> now);
         assertEquals(1, reported.troubles(document).size());
         isDown.set(true);
         now = now.plusSeconds(5);

@@ -1,9 +1,9 @@
 package io.systole.bench.balance;
 
 import io.systole.control.balance.AutoBalance;
+import io.systole.control.load.ClusterLoad;
 import io.systole.control.load.LoadLimits;
 import io.systole.control.load.LoadMeter;
-import io.systole.control.load.Loads;
 import io.systole.control.report.LoadReport;
 import io.systole.model.NodeName;
 import java.time.Instant;
@@ -57,7 +57,7 @@ final class SystoleStrategy implements Strategy {
                         .flatMap(Optional::stream)
                         .toList();
         if (minute < AutoBalance.LEAST_MINUTES) return Optional.empty();
-        Loads loads = Loads.of(reports, placement);
+        ClusterLoad loads = ClusterLoad.of(reports, placement);
         return loads
                 .candidates(
                         LoadLimits.DEFAULT,

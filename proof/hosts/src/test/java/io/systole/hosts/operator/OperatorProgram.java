@@ -2,18 +2,18 @@ package io.systole.hosts.operator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
-import io.systole.control.edit.Migration;
+import io.systole.control.edit.MigrationRule;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
-import io.systole.control.workflow.FollowUp;
 import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.workflow.PendingChanges;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.journal.Journal;
@@ -81,11 +81,13 @@ final class OperatorProgram {
                 seen = cluster.document();
                 yield "seen";
             }
-            case "option" -> change(CibDocument.withOption(seen, words[1], words[2]));
+            case "option" -> change(CibValues.withOption(seen, words[1], words[2]));
             case "drain" -> change(Drain.begin(seen, new NodeName(words[1]), Instant.now()));
             case "undrain" -> change(Drain.end(seen, new NodeName(words[1]), Instant.now()));
             case "migrate" ->
-                    change(Migration.begin(seen, words[1], new NodeName(words[2]), Instant.now()));
+                    change(
+                            MigrationRule.begin(
+                                    seen, words[1], new NodeName(words[2]), Instant.now()));
             case "maintain" ->
                     change(
                             MaintenanceRun.begin(
@@ -129,7 +131,7 @@ final class OperatorProgram {
                 "different",
                 () -> {
                     Element original = original();
-                    return Edit.same(comparable(original), comparable(cluster.document()))
+                    return TreeEdit.same(comparable(original), comparable(cluster.document()))
                             ? Optional.of("same")
                             : Optional.empty();
                 });
@@ -163,12 +165,12 @@ final class OperatorProgram {
                 "not settled",
                 () -> {
                     ClusterView view = view();
-                    Optional<Element> due = FollowUp.due(view);
+                    Optional<Element> due = PendingChanges.due(view);
                     due.ifPresent(changed -> cluster.change(view.document(), changed));
                     // VMs return to a host only when its ping attribute is written, which is
                     // dampened.
                     boolean isRefilling =
-                            CibDocument.hosts(view.document()).keySet().stream()
+                            CibValues.hosts(view.document()).keySet().stream()
                                     .anyMatch(
                                             host -> view.host(host) instanceof HostState.Refilling);
                     return view.isSettled() && due.isEmpty() && !isRefilling

@@ -18,8 +18,8 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.OperationHistory;
+import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.status.InterpretedStatus;
 import java.time.Instant;
@@ -86,7 +86,7 @@ final class DocumentFacts {
         return primitives;
     }
 
-    Activity of(Primitive resource) {
+    ResourceActivity of(Primitive resource) {
         return situation.of(resource);
     }
 

@@ -1,0 +1,101 @@
+package io.systole.cli.dev;
+
+import io.systole.cib.Cib;
+import io.systole.cib.Problem;
+import io.systole.cib.document.Element;
+import io.systole.cib.validation.CibValidator;
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.ReadResult;
+import io.systole.cli.command.Failure;
+import io.systole.cli.files.CibFiles;
+import io.systole.control.edit.CibValues;
+import io.systole.model.SpellingSuggestion;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Set;
+
+/// The document that `systole dev` plays: an example, or a file.
+record DevCib(Dev options) {
+    String title() {
+        return options.file.given().orElseGet(() -> example().title());
+    }
+
+    /// The document, with the policy that was asked for.
+    Element read() {
+        if (options.file.given().isPresent() && options.example.given().isPresent())
+            throw new Failure(Failure.USAGE, "Use either --cib or --example.");
+        var cib =
+                options.file
+                        .given()
+                        .map(name -> read(CibFiles.read(name, options.err())))
+                        .orElseGet(() -> read(example()));
+        if (cib.configuration().nodes().isEmpty()) {
+            throw new Failure(
+                    Failure.CONFIGURATION,
+                    title() + ": it names no nodes, so there is nothing to run on");
+        }
+        return options.policy
+                .given()
+                .map(it -> CibValues.withOption(cib.root(), "scheduling-policy", it.toString()))
+                .orElse(cib.root());
+    }
+
+    /// Reports the errors of the CIB, and ignores those that the cluster can run with.
+    private Cib read(CibFiles.Document document) {
+        var errors =
+                CibValidator.check(document.cib(), document.title()).stream()
+                        .filter(Problem::isError)
+                        .toList();
+        List<String> ids =
+                document.cib()
+                        .root()
+                        .children("configuration")
+                        .flatMap(it -> it.children("resources"))
+                        .flatMap(Element::everything)
+                        .filter(it ->
+                                List.of("primitive", "group", "clone", "master", "bundle")
+                                        .contains(it.name()))
+                        .map(Element::id)
+                        .toList();
+        // Two resources would share one history, and the cluster would never become idle.
+        if (Set.copyOf(ids).size() < ids.size())
+            throw new Failure(Failure.CONFIGURATION, CibFiles.render(errors));
+        if (!errors.isEmpty()) options.err().println(CibFiles.render(errors));
+        return document.cib();
+    }
+
+    private Example example() {
+        String name = options.example.given().orElse("founding");
+        return Example.named(name)
+                .orElseThrow(() ->
+                        new Failure(
+                                Failure.USAGE,
+                                "there is no example '%s'\n%s"
+                                        .formatted(
+                                                name,
+                                                advice(
+                                                        new SpellingSuggestion(Example.words())
+                                                                .advice(name)))));
+    }
+
+    private static String advice(String guess) {
+        return guess.isEmpty() ? "There are: " + String.join(", ", Example.words()) + "." : guess;
+    }
+
+    private static Cib read(Example example) {
+        try (InputStream in = Dev.class.getResourceAsStream(example.resource())) {
+            if (in == null)
+                throw new IllegalStateException(
+                        example.resource() + " was not packed with the program");
+            return switch (CibReader.read(in, example.file())) {
+                case ReadResult.Read(var cib) -> cib;
+                case ReadResult.Refused(var problems) ->
+                        throw new Failure(Failure.CONFIGURATION, CibFiles.render(problems));
+            };
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("the program's own files can't be read", impossible);
+        }
+    }
+}

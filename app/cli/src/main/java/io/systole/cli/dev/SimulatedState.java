@@ -1,0 +1,68 @@
+package io.systole.cli.dev;
+
+import io.systole.control.output.AnsiColors;
+import io.systole.control.output.StatusTable;
+import io.systole.control.output.VmRow;
+import io.systole.control.status.HostStatus;
+import io.systole.control.status.PlacedResource.State;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.simulated.SimulatedHost;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+
+/// The rehearsed cluster at one moment, as it really is: what its document says may be late or wrong.
+final class SimulatedState {
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
+
+    private SimulatedState() {}
+
+    static String clock(Instant at) {
+        return LocalTime.ofInstant(at, ZoneOffset.UTC).format(CLOCK);
+    }
+
+    static StatusTable of(DevCluster dev, AnsiColors ink) {
+        List<VmRow> machines =
+                dev.cluster().resources().machines().stream()
+                        .map(name -> machine(dev, name))
+                        .toList();
+        return new StatusTable(dev.view(), HostStatus.of(dev.view()), machines, ink);
+    }
+
+    private static VmRow machine(DevCluster dev, String name) {
+        Optional<NodeName> place = dev.cluster().running().host(name);
+        for (SimulatedHost host : dev.cluster().hosts()) {
+            for (SimulatedHost.Call call : host.calls()) {
+                if (!call.call().resource().equals(name)) continue;
+                Optional<Integer> share = Optional.of(call.percent(dev.now()));
+                switch (call.call().action()) {
+                    case Task.MIGRATE_TO -> {
+                        return new VmRow(
+                                name, place, State.MIGRATING, call.call().partner(), share);
+                    }
+                    case Task.MIGRATE_FROM -> {
+                        Optional<NodeName> target = Optional.of(host.name());
+                        return new VmRow(name, place, State.MIGRATING, target, Optional.empty());
+                    }
+                    case Task.START -> {
+                        return still(name, Optional.of(host.name()), State.STARTING);
+                    }
+                    case Task.STOP -> {
+                        if (dev.cluster().running().runs(name, host.name()))
+                            return still(name, place, State.STOPPING);
+                    }
+                    default -> {}
+                }
+            }
+        }
+        return still(name, place, place.isPresent() ? State.RUNNING : State.DOWN);
+    }
+
+    private static VmRow still(String name, Optional<NodeName> host, State state) {
+        return new VmRow(name, host, state, Optional.empty(), Optional.empty());
+    }
+}

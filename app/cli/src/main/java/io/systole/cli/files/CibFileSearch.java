@@ -1,0 +1,226 @@
+package io.systole.cli.files;
+
+import io.systole.model.Limits;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.ArchiveEntry;
+import org.apache.commons.compress.archivers.ArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
+import org.tukaani.xz.XZInputStream;
+
+/// Hands over the documents in a file or directory, one at a time, in the order in which they are stored.
+///
+/// In directories and archives only files with a fitting name are opened, because logs quote documents, too. What can't be
+/// read is reported, and the search continues.
+public final class CibFileSearch {
+    private static final int LOOKAHEAD = 64 * 1024;
+    private static final int BEGINNING = 2048;
+    private static final String CUT_OFF = "it is truncated. Copy the whole file again.";
+    private static final Pattern SAVED_INPUT =
+            Pattern.compile("pe-(input|warn|error)-\\d+(\\.(raw|xml))?(\\.(bz2|gz|xz|zst))?");
+    private static final Pattern WORTH_OPENING =
+            Pattern.compile(
+                    "(?i).*cib.*|ha\\.txt|.*\\.(xml|tar|tgz|tbz2?|txz|zip)(\\.(gz|bz2|xz|zst))?");
+
+    private final Limits limits;
+    private final Predicate<String> wanted;
+    private final Consumer<SearchResult> found;
+    private UnpackingBudget budget = new UnpackingBudget();
+
+    /// The path that was asked for.
+    private String asked = "";
+
+    private boolean leavesInputsCompressed;
+    private boolean readsOnlyBeginnings;
+
+    /// @param wanted is asked with the path of each file in a directory or archive, before it is unpacked
+    public CibFileSearch(Limits limits, Predicate<String> wanted, Consumer<SearchResult> found) {
+        this.limits = limits;
+        this.wanted = wanted;
+        this.found = found;
+    }
+
+    /// Saved inputs are handed over as they are stored, so that other threads can unpack them.
+    public CibFileSearch leavingInputsCompressed() {
+        leavesInputsCompressed = true;
+        return this;
+    }
+
+    /// Of each text only enough for its first tag is handed over.
+    public CibFileSearch onlyBeginnings() {
+        readsOnlyBeginnings = true;
+        return this;
+    }
+
+    /// Whether the scheduler has saved the file, judging by its name.
+    public static boolean isSavedInput(String name) {
+        return SAVED_INPUT.matcher(lastPart(name)).matches();
+    }
+
+    /// @param path may continue inside an archive
+    public void search(Path path) {
+        asked = path.toString();
+        Path file = path;
+        while (file != null && !Files.exists(file)) file = file.getParent();
+        visit(file != null && Files.isRegularFile(file) ? file : path);
+    }
+
+    public void search(InputStream in, String name) {
+        asked = name;
+        try {
+            readFile(in, name);
+        } catch (IOException failure) {
+            report(name, failure);
+        }
+    }
+
+    private void visit(Path path) {
+        try {
+            if (Files.isDirectory(path)) {
+                try (var children = Files.list(path)) {
+                    children.filter(this::isWorthVisiting).sorted().forEach(this::visit);
+                }
+            } else {
+                try (var in = Files.newInputStream(path)) {
+                    readFile(in, path.toString());
+                }
+            }
+        } catch (IOException failure) {
+            report(path.toString(), failure);
+        }
+    }
+
+    private boolean isWorthVisiting(Path path) {
+        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+                || (Files.isRegularFile(path) && isCandidate(path.toString()));
+    }
+
+    private boolean isCandidate(String name) {
+        return (isSavedInput(name) || WORTH_OPENING.matcher(lastPart(name)).matches())
+                && wanted.test(name);
+    }
+
+    private void readFile(InputStream in, String name) throws IOException {
+        budget = new UnpackingBudget();
+        read(budget.counting(in), name, 0);
+    }
+
+    private void read(InputStream raw, String name, int depth) throws IOException {
+        if (depth > Limits.PACKING_DEPTH)
+            throw new IOException("it is compressed more than " + Limits.PACKING_DEPTH + " times");
+        var in = new BufferedInputStream(raw);
+        switch (leavesInputsCompressed && isSavedInput(name)
+                ? CompressionFormat.PLAIN
+                : CompressionFormat.of(in)) {
+            case GZIP -> unpack(new GZIPInputStream(in, LOOKAHEAD), name, depth);
+            case BZIP2 -> unpack(new BZip2CompressorInputStream(in, true), name, depth);
+            case XZ -> unpack(Xz.unpacking(in), name, depth);
+            case ZSTD ->
+                    throw new IOException("it is compressed by zstd. Unpack it first: zstd -d");
+            case TAR, GNU_TAR -> entries(new TarArchiveInputStream(in), name, depth);
+            case ZIP -> entries(new ZipArchiveInputStream(in, "UTF-8", true, true), name, depth);
+            case PLAIN -> text(in, name);
+        }
+    }
+
+    /// Loads the library only when it is needed, which keeps it out of the AOT cache. Its jar is sealed, and Java does not start with
+    /// classes of such a jar in a cache that was made in another directory.
+    private static final class Xz {
+        static InputStream unpacking(InputStream in) throws IOException {
+            return new XZInputStream(in, Limits.XZ_MEMORY_KIB);
+        }
+    }
+
+    private void unpack(InputStream unpacked, String name, int depth) throws IOException {
+        try (unpacked) {
+            read(budget.counting(unpacked), name, depth + 1);
+        }
+    }
+
+    private void entries(ArchiveInputStream<?> archive, String name, int depth) throws IOException {
+        try (archive) {
+            for (ArchiveEntry entry = archive.getNextEntry();
+                    entry != null;
+                    entry = archive.getNextEntry()) {
+                budget.admitEntry(entry.getSize());
+                // Links have no content.
+                if (entry.isDirectory() || entry.getSize() == 0) continue;
+                String member =
+                        name
+                                + "/"
+                                + entry.getName()
+                                        .replaceFirst("^\\.?/", "")
+                                        .replaceAll("\\p{Cc}", "?");
+                var content = budget.counting(archive);
+                if (isWithin(asked, member) || (isWithin(member, asked) && isCandidate(member)))
+                    member(content, member, depth + 1);
+                // A zip unpacks what it passes over, too.
+                if (archive instanceof ZipArchiveInputStream)
+                    content.transferTo(OutputStream.nullOutputStream());
+            }
+        }
+    }
+
+    private void member(InputStream content, String name, int depth) throws IOException {
+        try {
+            read(content, name, depth);
+        } catch (UnpackingBudget.Spent failure) {
+            throw failure;
+        } catch (IOException failure) {
+            report(name, failure);
+        }
+    }
+
+    private void text(BufferedInputStream in, String name) throws IOException {
+        if (name.length() < asked.length())
+            throw new IOException("it is not a directory or archive");
+        if (!name.equals(asked) && !isSavedInput(name)) {
+            in.mark(LOOKAHEAD);
+            if (!PastedCib.hasStart(in.readNBytes(LOOKAHEAD))) return;
+            in.reset();
+        }
+        byte[] bytes = in.readNBytes(readsOnlyBeginnings ? BEGINNING : limits.bytes());
+        found.accept(
+                readsOnlyBeginnings || in.read() < 0
+                        ? new SearchResult.Text(name, bytes)
+                        : new SearchResult.Unreadable(
+                                name, "its text is " + limits.excess() + ". " + limits.advice()));
+    }
+
+    private void report(String name, IOException failure) {
+        String why =
+                switch (failure) {
+                    case NoSuchFileException _ -> "there is no such file";
+                    case AccessDeniedException _ -> "permission denied";
+                    case EOFException _ -> CUT_OFF;
+                    // The reader of bzip2 has no type for it.
+                    case IOException _
+                            when "Unexpected end of stream".equals(failure.getMessage()) ->
+                            CUT_OFF;
+                    default -> "can't be read (" + failure.getMessage() + ")";
+                };
+        found.accept(new SearchResult.Unreadable(name, why));
+    }
+
+    private static boolean isWithin(String path, String directory) {
+        return (path + "/").startsWith(directory + "/");
+    }
+
+    private static String lastPart(String name) {
+        return name.substring(name.lastIndexOf('/') + 1);
+    }
+}

@@ -1,0 +1,137 @@
+package io.systole.cli.files;
+
+import io.systole.cib.Cib;
+import io.systole.cib.Problem;
+import io.systole.cib.document.Element;
+import io.systole.cib.validation.CibValidator;
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.CibWriter;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.cli.command.Failure;
+import io.systole.model.Limits;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Reads the one document that a command works with, from a file, a directory or standard input, and writes documents.
+public final class CibFiles {
+    /// Stands for standard input.
+    public static final String STANDARD_INPUT = "-";
+
+    private CibFiles() {}
+
+    /// @param name  as it was given
+    /// @param title how problems call it
+    public record Document(String name, String title, Cib cib) {}
+
+    /// Reads a document that can be worked with. One that can't is refused with all that is wrong with it.
+    ///
+    /// @param notes receives what was chosen or passed over
+    public static Document read(String name, PrintWriter notes) {
+        var limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
+        try {
+            var text = find(name, limits, notes);
+            return new Document(
+                    name, text.name(), CibReader.understand(parse(text, limits, notes)));
+        } catch (InvalidPathException _) {
+            throw new Failure(Failure.NO_INPUT, name + ": this is not a valid file name");
+        } catch (OutOfMemoryError _) {
+            // Headers of archives may ask for any amount.
+            throw new Failure(
+                    Failure.NO_INPUT,
+                    name + ": it is too large for the memory. " + limits.advice());
+        } finally {
+            notes.flush();
+        }
+    }
+
+    private static SearchResult.Text find(String name, Limits limits, PrintWriter notes) {
+        if (name.isEmpty()) throw new Failure(Failure.NO_INPUT, "The file name is empty.");
+        var newest = new NewestCibSelector();
+        boolean isPiped = name.equals(STANDARD_INPUT);
+        String title = isPiped ? "standard input" : Path.of(name).toString();
+        if (isPiped) newest.within(limits).search(System.in, title);
+        else newest.within(limits).search(Path.of(name));
+        var troubles = newest.unreadable().stream().map(it -> it.name() + ": " + it.why()).toList();
+        String none =
+                title
+                        + ": there is no cib.xml and no pe-input file in this directory or archive."
+                        + " Make one on a host of the cluster: cibadmin --query > cib.xml";
+        var text =
+                newest.text()
+                        .orElseThrow(() ->
+                                new Failure(
+                                        Failure.NO_INPUT,
+                                        troubles.isEmpty() ? none : String.join("\n", troubles)));
+        troubles.forEach(notes::println);
+        if (!text.name().equals(title))
+            notes.println(
+                    "Reading "
+                            + text.name()
+                            + (isPiped ? "" : " (for another one, give its path in this form)"));
+        return text;
+    }
+
+    /// Fails with all that keeps the text from being a document.
+    public static Element parse(SearchResult.Text text, Limits limits, PrintWriter notes) {
+        var parsed =
+                XmlTreeReader.parse(new ByteArrayInputStream(text.bytes()), text.name(), limits);
+        if (parsed instanceof XmlTreeReader.Parsed.Tree(var root)
+                && CibReader.refusals(root, text.name()).isEmpty()) return root;
+        var other = WrongInputDetector.recognise(text);
+        if (other.isPresent()) throw new Failure(Failure.CONFIGURATION, other.get().toString());
+        return switch (parsed) {
+            case XmlTreeReader.Parsed.Tree(var root) ->
+                    throw new Failure(
+                            Failure.CONFIGURATION, render(CibValidator.check(root, text.name())));
+            case XmlTreeReader.Parsed.Broken(var problem) -> {
+                var excerpt =
+                        PastedCib.of(text.bytes())
+                                .orElseThrow(() ->
+                                        new Failure(Failure.CONFIGURATION, problem.toString()));
+                notes.printf(
+                        "%s: reading lines %d to %d, without the text around them%n",
+                        text.name(), excerpt.firstLine(), excerpt.lastLine());
+                yield parse(new SearchResult.Text(text.name(), excerpt.bytes()), limits, notes);
+            }
+        };
+    }
+
+    public static String render(List<Problem> problems) {
+        return problems.stream().map(Problem::toString).collect(Collectors.joining("\n"));
+    }
+
+    /// Whether the document is compressed, or only a part of the file or directory: writing it back would destroy the rest.
+    public static boolean isWrapped(Path file) {
+        if (Files.isDirectory(file)) return true;
+        try (var in = new BufferedInputStream(Files.newInputStream(file))) {
+            if (CompressionFormat.of(in) != CompressionFormat.PLAIN) return true;
+            var limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
+            byte[] text = in.readNBytes(limits.bytes());
+            return PastedCib.of(text).isPresent()
+                    && XmlTreeReader.parse(new ByteArrayInputStream(text), "", limits)
+                            instanceof XmlTreeReader.Parsed.Broken;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    public static void write(Path file, Element root) {
+        write(file, CibWriter.write(root));
+    }
+
+    public static void write(Path file, String text) {
+        try {
+            Files.writeString(file, text);
+        } catch (IOException failure) {
+            throw new Failure(
+                    Failure.IO, file + ": can't be written (" + failure.getMessage() + ")");
+        }
+    }
+}

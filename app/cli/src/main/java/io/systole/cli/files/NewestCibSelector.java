@@ -1,0 +1,87 @@
+package io.systole.cli.files;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.patch.CibVersion;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.model.Limits;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Chooses one of the documents that a search finds: the newest with a status, and a saved input of the scheduler only
+/// if there is no other such. It holds no more than that one.
+public final class NewestCibSelector {
+    /// The best last.
+    private enum Kind {
+        WITHOUT_STATUS,
+        SAVED_INPUT,
+        WHOLE
+    }
+
+    private record Rank(Kind kind, CibVersion version) {}
+
+    private static final Comparator<Rank> ORDER =
+            Comparator.comparing(Rank::kind).thenComparing(Rank::version);
+    private static final int MOST_UNREADABLE = 10;
+
+    private final List<SearchResult.Unreadable> unreadable = new ArrayList<>();
+    private Optional<SearchResult.Text> best = Optional.empty();
+    private @Nullable Rank bestRank;
+
+    public CibFileSearch within(Limits limits) {
+        return new CibFileSearch(limits, this::mayWin, this::offer);
+    }
+
+    public Optional<SearchResult.Text> text() {
+        return best;
+    }
+
+    /// The first few.
+    public List<SearchResult.Unreadable> unreadable() {
+        return List.copyOf(unreadable);
+    }
+
+    private boolean mayWin(String name) {
+        return best.isEmpty()
+                || !CibFileSearch.isSavedInput(name)
+                || bestRank().kind() != Kind.WHOLE;
+    }
+
+    private void offer(SearchResult found) {
+        switch (found) {
+            case SearchResult.Unreadable it -> {
+                if (unreadable.size() < MOST_UNREADABLE) unreadable.add(it);
+            }
+            case SearchResult.Text it -> {
+                if (best.isPresent() && ORDER.compare(rank(it), bestRank()) <= 0) return;
+                best = Optional.of(it);
+                bestRank = null;
+            }
+        }
+    }
+
+    /// On demand: a single file needs none.
+    private Rank bestRank() {
+        if (bestRank == null) bestRank = rank(best.orElseThrow());
+        return bestRank;
+    }
+
+    private static Rank rank(SearchResult.Text file) {
+        String text = new String(file.bytes(), StandardCharsets.ISO_8859_1);
+        int start = Math.max(0, text.indexOf("<cib"));
+        var version =
+                CibVersion.of(
+                        XmlTreeReader.head(
+                                        new ByteArrayInputStream(
+                                                file.bytes(), start, text.length() - start))
+                                .orElse(Element.of("cib")));
+        if (!text.contains("<node_state") || !text.contains("</cib>"))
+            return new Rank(Kind.WITHOUT_STATUS, version);
+        return new Rank(
+                CibFileSearch.isSavedInput(file.name()) ? Kind.SAVED_INPUT : Kind.WHOLE, version);
+    }
+}

@@ -1,0 +1,48 @@
+package io.systole.cli.files;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// A document without the shell prompt or the mail around it. Its lines keep their numbers.
+@SuppressWarnings("ArrayRecordComponent") // too large to be copied
+public record PastedCib(byte[] bytes, int firstLine, int lastLine) {
+    private static final Pattern START = Pattern.compile("<cib[\\s>]++[\\w:-]++\\s*+=");
+    private static final String END = "</cib>";
+
+    static boolean hasStart(byte[] head) {
+        return START.matcher(new String(head, ISO_8859_1)).find();
+    }
+
+    static boolean hasSeveral(String text) {
+        return START.matcher(text).results().limit(2).count() > 1;
+    }
+
+    /// Empty unless the text holds one document, and something else that is not XML.
+    public static Optional<PastedCib> of(byte[] written) {
+        // A character for each byte, so that the encoding stays as it is.
+        String text = new String(written, ISO_8859_1);
+        var start = START.matcher(text);
+        if (!start.find() || hasSeveral(text)) return Optional.empty();
+        int from = text.startsWith("<") ? 0 : start.start();
+        int end = text.indexOf(END, from);
+        int to = end < 0 ? text.length() : end + END.length();
+        String before = text.substring(0, from);
+        String after = text.substring(to).strip();
+        if (before.isBlank() && (after.isEmpty() || after.startsWith("<"))) return Optional.empty();
+        String document = text.substring(from, to);
+        String quote = before.substring(before.lastIndexOf('\n') + 1).stripTrailing();
+        if (quote.matches("[> ]++")) document = document.replace("\n" + quote, "\n");
+        int skipped = lineBreaks(before);
+        return Optional.of(
+                new PastedCib(
+                        ("\n".repeat(skipped) + document).getBytes(ISO_8859_1),
+                        skipped + 1,
+                        skipped + 1 + lineBreaks(document)));
+    }
+
+    private static int lineBreaks(String text) {
+        return (int) text.chars().filter(c -> c == '\n').count();
+    }
+}

@@ -1,0 +1,67 @@
+package io.systole.cli.files;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.systole.cib.Problem;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Recognises what people bring in place of a document.
+public final class WrongInputDetector {
+    private static final int HEAD = 16 * 1024;
+
+    private record Sign(String tool, String lineStart, String command) {
+        boolean isIn(String head) {
+            return Pattern.compile("(?m)^[> \\t]*+(" + lineStart + ")").matcher(head).find();
+        }
+    }
+
+    private static final List<Sign> SIGNS =
+            List.of(
+                    new Sign(
+                            "`crm_mon` or a status command",
+                            "Cluster Summary:|(\\* )?Current DC:|<crm_mon |<pacemaker-result .*crm_mon",
+                            "cibadmin --query"),
+                    new Sign(
+                            "`pcs config`",
+                            "Cluster Name:|Pacemaker Nodes:|Resource: \\S+ \\(class=",
+                            "pcs cluster cib"),
+                    new Sign(
+                            "`crm configure show`",
+                            "node \\d+: |primitive \\S+ \\S|property \\S+[:=]",
+                            "cibadmin --query"));
+
+    private WrongInputDetector() {}
+
+    /// What the text is, and how to get the right file.
+    public static Optional<Problem> recognise(SearchResult.Text file) {
+        String text = new String(file.bytes(), ISO_8859_1);
+        if (PastedCib.hasSeveral(text))
+            return problem(
+                    file,
+                    "it contains several CIBs",
+                    "Put the one that you mean into a file of its own.");
+        if (text.contains("epoch=3D"))
+            return problem(
+                    file,
+                    "this mail is encoded as quoted-printable",
+                    "Save its text or attachment with a mail program.");
+        if (PastedCib.hasStart(file.bytes())) return Optional.empty();
+        String head = text.substring(0, Math.min(HEAD, text.length()));
+        return SIGNS.stream()
+                .filter(sign -> sign.isIn(head))
+                .findFirst()
+                .flatMap(sign ->
+                        problem(
+                                file,
+                                "this is the output of " + sign.tool() + ", not a CIB",
+                                "Make the right file on a host of the cluster: "
+                                        + sign.command()
+                                        + " > cib.xml"));
+    }
+
+    private static Optional<Problem> problem(SearchResult.Text file, String what, String advice) {
+        return Optional.of(Problem.refusal(file.name(), 0, what, advice));
+    }
+}

@@ -1,0 +1,77 @@
+package io.systole.cli.review;
+
+import io.systole.control.review.ContinuityOutcome;
+import io.systole.control.review.InterruptionAssessment;
+import io.systole.control.review.InterruptionOrigin;
+import io.systole.control.review.PastInterruption;
+import io.systole.control.review.Review;
+import io.systole.model.NodeName;
+import io.systole.scheduler.explain.Cause;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// A report for programs.
+public record ReviewJson(
+        String format,
+        Instant from,
+        Instant until,
+        int decisions,
+        int copies,
+        List<Row> interruptions,
+        List<InputProblem> flaws,
+        Optional<ReviewReport.Comparison> comparison) {
+
+    /// @param number for `--show`
+    public record Row(
+            int number,
+            String resource,
+            NodeName host,
+            InterruptionAssessment.Kind kind,
+            boolean onlyPlanned,
+            Instant began,
+            Optional<PastInterruption.End> end,
+            Optional<Long> seconds,
+            PastInterruption.Accuracy accuracy,
+            String what,
+            InterruptionOrigin origin,
+            List<String> because,
+            ContinuityOutcome continuity,
+            String input) {}
+
+    static ReviewJson of(ReviewReport report) {
+        Review review = report.review();
+        return new ReviewJson(
+                "systole.review/1",
+                review.from(),
+                review.until(),
+                review.decisions(),
+                report.copies(),
+                IntStream.rangeClosed(1, review.interruptions().size())
+                        .mapToObj(number -> row(review, number))
+                        .toList(),
+                report.flaws(),
+                report.comparison());
+    }
+
+    static Row row(Review review, int number) {
+        PastInterruption it = review.interruptions().get(number - 1);
+        InterruptionAssessment diagnosis = it.diagnosis();
+        return new Row(
+                number,
+                it.resource(),
+                it.host(),
+                diagnosis.kind(),
+                it.onlyPlanned(),
+                it.began(),
+                it.end(),
+                it.length().map(ReviewSentences::seconds),
+                it.accuracy(),
+                ReviewSentences.what(it),
+                diagnosis.origin(),
+                diagnosis.because().stream().map(Cause.Line::sentence).toList(),
+                diagnosis.continuity(),
+                diagnosis.input());
+    }
+}

@@ -1,0 +1,198 @@
+package io.systole.cli.vm;
+
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.Definition.Kind;
+import io.systole.control.definition.DomainFact;
+import io.systole.control.definition.DomainFact.Fact;
+import io.systole.control.definition.DomainHosts.Call;
+import io.systole.control.definition.DomainHosts.Reply;
+import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.edit.CibValues;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.PrecheckPolicy;
+import io.systole.control.text.NameLookup;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The domains that the hypervisors of all hosts know.
+final class DomainInventory {
+    /// @param home   the host that runs it, or else has its definition
+    /// @param file   in which `home` has the definition; empty for libvirt's own
+    /// @param origin of the definition, for the plan
+    record Found(Definition definition, NodeName home, String file, String origin) {}
+
+    private final TargetHosts hosts;
+    private final List<Guest> configured;
+    private final List<DomainFact> listed = new ArrayList<>();
+    private final Map<NodeName, Map<Call, Reply>> texts;
+
+    /// @param wanted the domains whose definitions are fetched
+    DomainInventory(TargetHosts hosts, List<String> wanted) {
+        this.hosts = hosts;
+        this.configured = PrecheckPolicy.defined(hosts.cluster.snapshot(), hosts.here);
+        String files =
+                configured.stream()
+                        .map(it -> it.definition().orElse("") + "\n")
+                        .collect(Collectors.joining());
+        hosts.survey(new Call(Verb.LIST, "", files))
+                .forEach((host, reply) -> listed.addAll(DomainFact.parse(host, reply.text())));
+        List<DomainFact> facts =
+                wanted.stream()
+                        .flatMap(it -> about(it, Fact.DEFINED, Fact.RUNNING, Fact.XEN_FILE))
+                        .toList();
+        this.texts =
+                hosts.read(
+                        hosts.answering(),
+                        host ->
+                                facts.stream()
+                                        .filter(it -> it.host().equals(host))
+                                        .map(DomainInventory::call)
+                                        .toList());
+    }
+
+    private static Call call(DomainFact it) {
+        if (it.fact() == Fact.XEN_FILE) return new Call(Verb.READ, it.file());
+        return new Call(it.fact() == Fact.RUNNING ? Verb.DUMP_LIVE : Verb.DUMP, it.domain());
+    }
+
+    Stream<DomainFact> about(String domain, Fact... facts) {
+        return listed.stream()
+                .filter(it -> it.domain().equals(domain) && List.of(facts).contains(it.fact()));
+    }
+
+    /// The resource that manages the domain already.
+    Optional<String> owner(String domain) {
+        List<String> files = about(domain, Fact.NAMED).map(DomainFact::file).toList();
+        return configured.stream()
+                .filter(it ->
+                        (it.isXen() && it.parameters().containsKey("name"))
+                                ? domain.equals(it.parameters().get("name"))
+                                : files.contains(it.definition().orElse("")))
+                .map(Guest::resource)
+                .findFirst();
+    }
+
+    /// The resource whose definition this is.
+    Optional<String> user(String file) {
+        return configured.stream()
+                .filter(it -> it.definition().equals(Optional.of(file)))
+                .map(Guest::resource)
+                .findFirst();
+    }
+
+    /// Where the guest runs.
+    ///
+    /// @throws Failure if the cluster could not adopt it there
+    Optional<NodeName> host(String domain) {
+        List<NodeName> running =
+                about(domain, Fact.RUNNING, Fact.XEN_RUNNING)
+                        .map(DomainFact::host)
+                        .distinct()
+                        .toList();
+        if (running.size() > 1)
+            throw refusal(
+                    "%s runs on %s. Wait for the end of its migration, or stop all copies but one."
+                            .formatted(domain, NameList.and(running)));
+        for (NodeName host : running)
+            if (!CibValues.hasJoined(hosts.cluster.document(), host))
+                throw refusal(
+                        "%s runs on %s, where Pacemaker does not run: the cluster would start a second copy. Start Pacemaker there."
+                                .formatted(domain, host));
+        about(domain, Fact.SAVED)
+                .findFirst()
+                .ifPresent(it -> {
+                    throw refusal(
+                            "%1$s is suspended to disk on %2$s, and the cluster would boot it without that state. Resume it there: virsh start %1$s"
+                                    .formatted(domain, it.host()));
+                });
+        return running.stream().findFirst();
+    }
+
+    /// @throws Failure if the guest was not found running, and a host has not answered
+    void requireKnownState(String domain) {
+        if (host(domain).isEmpty() && !hosts.silent().isEmpty())
+            throw refusal(
+                    "%s may run on %s (no answer), and the cluster would start a second copy. Add it with --stopped, and start it when you know that it does not run there."
+                            .formatted(domain, NameList.or(hosts.silent())));
+    }
+
+    Found find(String domain) {
+        Optional<NodeName> running = host(domain);
+        boolean isXen =
+                (about(domain, Fact.XEN_RUNNING).findAny().isPresent()
+                                && about(domain, Fact.RUNNING).findAny().isEmpty())
+                        || about(domain, Fact.DEFINED).findAny().isEmpty();
+        List<DomainFact> all = about(domain, isXen ? Fact.XEN_FILE : Fact.DEFINED).toList();
+        List<DomainFact> there =
+                all.stream().filter(it -> running.equals(Optional.of(it.host()))).toList();
+        List<Found> found = (there.isEmpty() ? all : there).stream().map(this::read).toList();
+        if (found.isEmpty())
+            throw running.map(it ->
+                            new Failure(
+                                    Failure.NO_INPUT,
+                                    "%s runs on %s, but no file in /etc/xen names it. Give its definition with --file."
+                                            .formatted(domain, it)))
+                    .orElseGet(() -> unknown(domain));
+        if (found.stream().map(it -> it.definition().text()).distinct().count() > 1)
+            throw refusal(
+                    "The definitions of %s differ: %s. Give the right one with --file."
+                            .formatted(
+                                    domain,
+                                    NameList.and(found.stream().map(Found::origin).toList())));
+        return found.getFirst();
+    }
+
+    private Found read(DomainFact it) {
+        boolean isXen = it.fact() == Fact.XEN_FILE;
+        String origin = "%s on %s".formatted(isXen ? it.file() : "libvirt", it.host());
+        return new Found(
+                DefinitionLoader.parse(
+                        isXen ? Kind.XEN : Kind.LIBVIRT, text(it), isXen ? it.file() : origin),
+                it.host(),
+                it.file(),
+                origin);
+    }
+
+    private String text(DomainFact it) {
+        return TargetHosts.reply(texts, it.host(), call(it)).text();
+    }
+
+    /// The XML of the guest, if it runs under libvirt.
+    Optional<Definition> guest(String domain) {
+        return about(domain, Fact.RUNNING)
+                .findFirst()
+                .map(it -> DefinitionLoader.ofGuest(text(it), domain));
+    }
+
+    private Failure unknown(String domain) {
+        List<String> free =
+                listed.stream()
+                        .map(DomainFact::domain)
+                        .distinct()
+                        .filter(it -> owner(it).isEmpty())
+                        .toList();
+        String otherwise =
+                free.isEmpty()
+                        ? "--file takes a definition."
+                        : "Not in the cluster yet: %s.".formatted(NameList.and(free));
+        return new Failure(
+                Failure.NO_INPUT,
+                "There is no domain '%s' on %s. %s"
+                        .formatted(
+                                domain,
+                                NameList.or(hosts.answering()),
+                                NameLookup.guess(domain, free, otherwise)));
+    }
+
+    private static Failure refusal(String why) {
+        return new Failure(ExitCodes.BLOCKED, why + "\nNothing has been changed.");
+    }
+}

@@ -1,0 +1,205 @@
+package io.systole.cli.vm;
+
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DomainEditor;
+import io.systole.control.definition.DomainHosts.Call;
+import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.definition.HostUse;
+import io.systole.control.definition.StateCopy;
+import io.systole.control.vm.StorageResources;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/// Takes domains over from libvirt: it gives their TPM state and UEFI variables a [StateCopy], and removes libvirt's own definitions, so
+/// that `virsh edit` and `--persistent` fail instead of having no effect.
+final class LibvirtTakeover {
+    /// @param home  the host that runs it, or else is asked about its files
+    /// @param guest its XML, if it runs
+    record Domain(
+            String vm,
+            Definition definition,
+            NodeName home,
+            boolean isRunning,
+            Optional<Definition> guest) {}
+
+    /// @param obstacle why its state can't be made safe, as a sentence
+    record Prepared(Definition definition, Optional<String> obstacle) {}
+
+    private record Step(NodeName host, Call call) {}
+
+    private final TargetHosts hosts;
+    private final StorageLocator storage;
+    private final Optional<String> directory;
+    private final List<Step> saves = new ArrayList<>();
+    private final List<Call> redefinitions = new ArrayList<>();
+    private final List<Call> removals = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
+
+    /// @param directory for the copies, if the operator has chosen one
+    LibvirtTakeover(TargetHosts hosts, StorageLocator storage, Optional<String> directory) {
+        this.hosts = hosts;
+        this.storage = storage;
+        this.directory = directory;
+    }
+
+    static Value<Path> option(Options options) {
+        return options.named("--state-directory")
+                .value(
+                        Path.class,
+                        "DIR",
+                        "Where TPM state and UEFI variables are kept, on shared storage (default: beside the first disk).");
+    }
+
+    /// The paths that the storage must know.
+    static Stream<String> sources(Definition definition, Optional<String> directory) {
+        return Stream.of(
+                        StorageLocator.sources(definition.uses()),
+                        directory.stream(),
+                        definition.stateCopy().map(StateCopy::directory).stream(),
+                        Stream.of(StateCopy.HOOK))
+                .flatMap(it -> it);
+    }
+
+    /// @param former the copy that the cluster's definition names
+    Prepared prepare(Domain domain, Optional<StateCopy> former) {
+        Definition definition = domain.definition();
+        StorageResources.OnHost places = storage.on(domain.home());
+        // libvirt may have chosen another path than the usual one.
+        List<HostUse> files =
+                Stream.concat(
+                                definition.stateFiles().stream(),
+                                domain.guest().stream().flatMap(it -> it.stateFiles().stream()))
+                        .toList();
+        List<HostUse> unsafe =
+                files.stream()
+                        .filter(it ->
+                                it.role() == HostUse.Role.TPM_STATE
+                                        || places.isLocal(it, definition))
+                        .toList();
+        if (unsafe.isEmpty()) return new Prepared(definition, Optional.empty());
+        Optional<StateCopy> copy =
+                directory
+                        .or(() -> former.or(definition::stateCopy).map(StateCopy::directory))
+                        .or(() -> besideDisk(definition, places))
+                        .map(it ->
+                                new StateCopy(
+                                        it,
+                                        unsafe.stream()
+                                                .anyMatch(file ->
+                                                        file.role() == HostUse.Role.NVRAM)));
+        if (copy.isPresent() && copy.equals(former))
+            return new Prepared(DomainEditor.keepingState(definition, copy), Optional.empty());
+        Optional<String> obstacle =
+                obstacle(domain, copy, former)
+                        .map(it ->
+                                "The %s of %s can't be kept safe: %s"
+                                        .formatted(HostUse.describeState(unsafe), domain.vm(), it));
+        Definition kept =
+                DomainEditor.keepingState(
+                        obstacle.isPresent()
+                                ? definition
+                                : DomainEditor.withUuid(
+                                        definition,
+                                        domain.guest()
+                                                .map(Definition::uuid)
+                                                .orElseGet(() -> UUID.randomUUID().toString())),
+                        obstacle.isPresent() ? former : copy);
+        // The agent removes libvirt's own definition before a start, which deletes a TPM that is
+        // not persistent there.
+        if (!definition.isTpmKept() || obstacle.isEmpty())
+            redefinitions.add(new Call(Verb.REDEFINE, kept.name(), kept.text()));
+        if (obstacle.isEmpty()) save(domain, kept, unsafe);
+        return new Prepared(kept, obstacle);
+    }
+
+    private static Optional<String> besideDisk(
+            Definition definition, StorageResources.OnHost places) {
+        return definition.uses().stream()
+                .filter(it ->
+                        it.role() == HostUse.Role.DISK && it.source().matches("/(?!dev/).+/.+"))
+                .min(Comparator.comparing(it -> !places.isShared(it.source())))
+                .map(it -> StorageResources.directory(it.source()) + "/systole-state");
+    }
+
+    private Optional<String> obstacle(
+            Domain domain, Optional<StateCopy> copy, Optional<StateCopy> former) {
+        if (copy.isEmpty())
+            return Optional.of(
+                    "it has no disk in a directory. Name one on shared storage with --state-directory.");
+        if (directory.isPresent() && !storage.on(domain.home()).isShared(directory.get()))
+            return Optional.of("%s is not on shared storage.".formatted(directory.get()));
+        if (!domain.isRunning()
+                && former.filter(it -> !it.directory().equals(copy.get().directory())).isPresent())
+            return Optional.of("the directory can be changed only while the VM runs.");
+        List<NodeName> lacking =
+                hosts.online().stream()
+                        .filter(it -> !storage.on(it).locate(StateCopy.HOOK).exists())
+                        .toList();
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "%s is missing on %s. Install this version of Systole's package there."
+                                .formatted(StateCopy.HOOK, NameList.and(lacking)));
+    }
+
+    /// Of a guest that is off, the host on which it ran last has the newest files.
+    private void save(Domain domain, Definition kept, List<HostUse> files) {
+        String place = kept.stateCopy().orElseThrow().directory();
+        for (NodeName host :
+                domain.isRunning()
+                        ? List.of(domain.home())
+                        : storage.users(StorageResources.directory(place), domain.home()))
+            saves.add(new Step(host, new Call(Verb.SAVE_STATE, domain.vm(), kept.text())));
+        remarks.add(
+                "libvirt keeps the %s of %s local to one host. Systole keeps a copy in %s, and restores it before each start."
+                        .formatted(HostUse.describeState(files), domain.vm(), place));
+        if (!domain.isRunning() && !hosts.silent().isEmpty())
+            remarks.add(
+                    "Warning: if %s last ran on %s (no answer), its latest state is there, and is not used."
+                            .formatted(domain.vm(), NameList.or(hosts.silent())));
+    }
+
+    /// Not if libvirt would then delete the only TPM state at the next stop.
+    void removeOwnDefinition(Definition definition) {
+        boolean hasUnsavedTpm =
+                definition.stateCopy().isEmpty()
+                        && definition.stateFiles().stream()
+                                .anyMatch(it -> it.role() == HostUse.Role.TPM_STATE);
+        if (definition.kind() == Definition.Kind.LIBVIRT && !hasUnsavedTpm)
+            removals.add(new Call(Verb.UNDEFINE, definition.name()));
+    }
+
+    List<String> remarks() {
+        return List.copyOf(remarks);
+    }
+
+    /// Before any host has the new definitions.
+    void saveState(String remedy) {
+        if (!saves.isEmpty())
+            hosts.change(everywhere(List.of(new Call(Verb.ACTIVATE_HOOK, ""))), remedy);
+        for (Step it : saves) hosts.change(Map.of(it.host(), List.of(it.call())), remedy);
+        hosts.change(everywhere(redefinitions), remedy);
+    }
+
+    /// When the cluster has them: until then a repetition must find the domains.
+    void finish(String remedy) {
+        hosts.change(everywhere(removals), remedy);
+    }
+
+    private Map<NodeName, List<Call>> everywhere(List<Call> calls) {
+        var all = new LinkedHashMap<NodeName, List<Call>>();
+        hosts.answering().forEach(it -> all.put(it, calls));
+        return all;
+    }
+}

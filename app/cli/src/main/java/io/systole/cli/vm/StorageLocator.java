@@ -1,0 +1,153 @@
+package io.systole.cli.vm;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DomainHosts.Call;
+import io.systole.control.definition.DomainHosts.Reply;
+import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.definition.HostUse;
+import io.systole.control.definition.PathLocation;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.view.Snapshot;
+import io.systole.control.vm.StorageResources;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Where disks and definitions lie: on a resource of the cluster, on other shared storage, or on one host.
+final class StorageLocator {
+    private final TargetHosts hosts;
+    private final Element document;
+    private final StorageResources resources;
+    private final Map<NodeName, Map<Call, Reply>> places;
+
+    /// @param sources all that will be asked about
+    StorageLocator(TargetHosts hosts, Stream<String> sources) {
+        Snapshot cluster = hosts.cluster.snapshot();
+        this.hosts = hosts;
+        this.document = cluster.document();
+        this.resources = new StorageResources(cluster, hosts.here);
+        List<Call> calls =
+                Stream.concat(sources, resources.directories())
+                        .distinct()
+                        .map(it -> new Call(Verb.LOCATE, it))
+                        .toList();
+        this.places = hosts.read(hosts.online(), _ -> calls);
+    }
+
+    /// The paths that the other methods ask about for a definition.
+    static Stream<String> sources(List<HostUse> uses) {
+        return uses.stream()
+                .filter(it -> it.role() != HostUse.Role.BRIDGE)
+                .map(HostUse::source)
+                .flatMap(it ->
+                        it.matches("/.+/.+")
+                                ? Stream.of(it, StorageResources.directory(it))
+                                : Stream.of(it));
+    }
+
+    StorageResources.OnHost on(NodeName host) {
+        return resources.on(path ->
+                PathLocation.of(TargetHosts.reply(places, host, new Call(Verb.LOCATE, path))));
+    }
+
+    /// The hosts that can use a path now, the preferred one first.
+    ///
+    /// @throws Failure if its storage runs nowhere
+    List<NodeName> users(String path, NodeName preferred) {
+        Optional<String> resource = on(preferred).resource(path);
+        var able = new ArrayList<>(hosts.answering());
+        resource.ifPresent(it -> able.retainAll(ActiveOnHost.hosts(document, it)));
+        if (able.isEmpty())
+            throw new Failure(
+                    ExitCodes.BLOCKED,
+                    "%s lies on %s, which runs nowhere. Start that first."
+                            .formatted(path, resource.orElseThrow()));
+        able.sort(Comparator.comparing(it -> !it.equals(preferred)));
+        return able;
+    }
+
+    /// The hosts on which a definition is read and written. On shared storage that is only one.
+    DefinitionCopies.Keepers keepers(String file, NodeName preferred) {
+        List<NodeName> able = users(file, preferred);
+        boolean isShared = on(preferred).isShared(file);
+        return new DefinitionCopies.Keepers(isShared ? List.of(able.getFirst()) : able, isShared);
+    }
+
+    /// The resources that provide the files. QEMU keeps the storage of an optional image busy, too.
+    ///
+    /// @throws Failure if another host could not use one of them, unless that is overridden
+    List<String> resources(String vm, List<HostUse> uses, NodeName home, boolean isForced) {
+        for (HostUse use : uses)
+            if (use.isRequiredFile() && !isForced)
+                obstacle(use, home)
+                        .ifPresent(it -> {
+                            throw new Failure(
+                                    ExitCodes.BLOCKED,
+                                    "%s could not run on every host: %s If the hosts that may run it do share this file, add --force.\nNothing has been changed."
+                                            .formatted(vm, it));
+                        });
+        return uses.stream()
+                .flatMap(it -> on(home).resource(it.source()).stream())
+                .distinct()
+                .toList();
+    }
+
+    private Optional<String> obstacle(HostUse use, NodeName home) {
+        String source = use.source();
+        var lacking = new ArrayList<>(hosts.online());
+        on(home).resource(source)
+                .ifPresent(it -> lacking.retainAll(ActiveOnHost.hosts(document, it)));
+        lacking.removeIf(it -> on(it).locate(source).exists());
+        if (use.isData() && on(home).isLocal(source) && !lacking.contains(home))
+            return Optional.of(
+                    "its %s %s is local to %s (%s). Move it to shared storage."
+                            .formatted(
+                                    use.role() == HostUse.Role.DISK ? "disk" : "shared directory",
+                                    source,
+                                    home,
+                                    on(home).locate(source).type()));
+        if (lacking.isEmpty()) return Optional.empty();
+        return Optional.of(
+                "%s is missing on %s. Make it available there, or %s."
+                        .formatted(
+                                source,
+                                NameList.and(lacking),
+                                use.isData()
+                                        ? "move it to shared storage"
+                                        : "remove it from the VM"));
+    }
+
+    /// What may go wrong with these disks all the same, as sentences.
+    ///
+    /// @param options of the VM's migrations
+    List<String> warnings(
+            String vm, Definition definition, List<HostUse> uses, NodeName home, String options) {
+        var warnings = new LinkedHashSet<String>();
+        for (HostUse use : uses) {
+            if (use.role() != HostUse.Role.DISK) continue;
+            PathLocation place = on(home).locate(use.source());
+            if (use.source().startsWith("/dev/drbd") && on(home).resource(use.source()).isEmpty())
+                warnings.add(
+                        "Warning: no DRBD resource of the cluster was found for %s, so %s is not tied to its promoted role."
+                                .formatted(use.source(), vm));
+            boolean mayMigrate =
+                    definition.canMigrate()
+                            && definition.hypervisor().startsWith("qemu")
+                            && !options.matches(".*--(unsafe|copy-storage).*");
+            if (mayMigrate && place.exists() && !place.isSharedForLibvirt())
+                warnings.add(
+                        "Warning: libvirt does not take %s for shared storage, and may refuse to migrate %s as unsafe. With cache='none' on its disks, the parameter migrate_options=--unsafe is safe."
+                                .formatted(place.type(), vm));
+        }
+        return List.copyOf(warnings);
+    }
+}

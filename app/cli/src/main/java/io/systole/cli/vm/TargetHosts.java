@@ -1,0 +1,200 @@
+package io.systole.cli.vm;
+
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.access.RemoteAccess;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.control.definition.DomainHosts;
+import io.systole.control.definition.DomainHosts.Call;
+import io.systole.control.definition.DomainHosts.Outcome;
+import io.systole.control.definition.DomainHosts.Reply;
+import io.systole.control.edit.CibValues;
+import io.systole.control.execution.OperatedCluster;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The hosts that get the definitions. Each cluster node that is online must answer; the others are used if they do.
+final class TargetHosts {
+    static final List<String> EXIT_CODES =
+            List.of(
+                    " 0:done; with --plan: there is nothing to change",
+                    " 1:a file could not be written, or the cluster refused the change",
+                    "10:with --plan: something would change, without an outage",
+                    "11:something would be interrupted, and --yes is missing",
+                    "12:the cluster can't run the VM as it is, for example on a local disk",
+                    "64:invalid usage, or the name is taken",
+                    "66:there is no such domain, VM or file",
+                    "69:a host does not answer, or this is not a host of the cluster",
+                    "75:timed out while still in progress",
+                    "77:not root",
+                    "78:the definition is invalid");
+
+    private static final String UNCHANGED = "Nothing has been changed.";
+
+    final OperatedCluster cluster;
+
+    /// This host.
+    final NodeName here;
+
+    private final DomainHosts port;
+    private final List<NodeName> answering;
+
+    private TargetHosts(OperatedCluster cluster, DomainHosts port) {
+        this.cluster = cluster;
+        this.port = port;
+        this.answering = new ArrayList<>(cluster.snapshot().hosts());
+        this.here =
+                cluster.cluster()
+                        .thisHost()
+                        .orElse(Optional.empty())
+                        .orElseGet(answering::getFirst);
+    }
+
+    static TargetHosts of(ClusterCommand command) {
+        String name = "`systole %s`".formatted(command.command().name());
+        var notHere =
+                new Failure(
+                        Failure.UNAVAILABLE,
+                        name
+                                + " copies files, so it needs a real host: run it as root on a host of the cluster, without --server or SYSTOLE_SERVER.");
+        if (command.access() instanceof RemoteAccess) throw notHere;
+        OperatedCluster cluster = command.connect();
+        DomainHosts port = cluster.cluster().domainHosts().orElseThrow(() -> notHere);
+        if (!port.isAllowed())
+            throw new Failure(
+                    Failure.NOT_ALLOWED,
+                    "Only root may use %s, because it writes files on all hosts.".formatted(name));
+        // Until then the hosts seem offline, and the VMs stopped.
+        if (!CibValues.isAnyHostOnline(cluster.document()))
+            throw new Failure(
+                    Failure.UNAVAILABLE, "Try again when this host has joined the cluster.");
+        return new TargetHosts(cluster, port);
+    }
+
+    List<NodeName> answering() {
+        return List.copyOf(answering);
+    }
+
+    List<NodeName> online() {
+        return answering.stream().filter(it -> CibValues.isOnline(cluster.document(), it)).toList();
+    }
+
+    /// The first question, which finds out who answers.
+    Map<NodeName, Reply> survey(Call call) {
+        var replies = new LinkedHashMap<NodeName, Reply>();
+        inParallel(answering, _ -> List.of(call))
+                .forEach((host, all) -> {
+                    boolean isNeeded =
+                            CibValues.isOnline(cluster.document(), host)
+                                    && !CibValues.isRemote(cluster.document(), host);
+                    if (!all.getFirst().isError()) replies.put(host, all.getFirst());
+                    else if (isNeeded) throw failure(host, call, all.getFirst(), UNCHANGED);
+                });
+        answering.retainAll(replies.keySet());
+        return replies;
+    }
+
+    /// The hosts that have not answered.
+    List<NodeName> silent() {
+        return cluster.snapshot().hosts().stream().filter(it -> !answering.contains(it)).toList();
+    }
+
+    /// A warning if a host has not answered.
+    Stream<String> leftOut() {
+        List<NodeName> others = silent();
+        return others.isEmpty()
+                ? Stream.empty()
+                : Stream.of(
+                        "Warning: no copy for %s (no answer). A host fetches it when it is back, and starts the VM only then."
+                                .formatted(NameList.and(others)));
+    }
+
+    /// The caller judges the reply, unless the host can't be reached.
+    Reply attempt(NodeName host, Call call) {
+        Reply reply = port.ask(host, List.of(call)).getFirst();
+        if (reply.outcome() == Outcome.UNREACHABLE) throw failure(host, call, reply, UNCHANGED);
+        return reply;
+    }
+
+    /// The replies by host and call. They are OK or absent.
+    Map<NodeName, Map<Call, Reply>> read(
+            List<NodeName> hosts, Function<NodeName, List<Call>> calls) {
+        return ask(hosts, calls, UNCHANGED);
+    }
+
+    void change(Map<NodeName, List<Call>> calls, String remedy) {
+        ask(List.copyOf(calls.keySet()), it -> calls.getOrDefault(it, List.of()), remedy);
+    }
+
+    private Map<NodeName, Map<Call, Reply>> ask(
+            List<NodeName> hosts, Function<NodeName, List<Call>> calls, String remedy) {
+        var replies = new LinkedHashMap<NodeName, Map<Call, Reply>>();
+        inParallel(hosts, calls)
+                .forEach((host, all) -> {
+                    var own = new LinkedHashMap<Call, Reply>();
+                    List<Call> asked = calls.apply(host);
+                    for (int i = 0; i < all.size(); i++) {
+                        if (all.get(i).isError())
+                            throw failure(host, asked.get(i), all.get(i), remedy);
+                        own.put(asked.get(i), all.get(i));
+                    }
+                    replies.put(host, own);
+                });
+        return replies;
+    }
+
+    static Reply reply(Map<NodeName, Map<Call, Reply>> replies, NodeName host, Call call) {
+        return replies.getOrDefault(host, Map.of())
+                .getOrDefault(call, new Reply(Outcome.ABSENT, ""));
+    }
+
+    private Map<NodeName, List<Reply>> inParallel(
+            List<NodeName> hosts, Function<NodeName, List<Call>> calls) {
+        var asked = new LinkedHashMap<NodeName, CompletableFuture<List<Reply>>>();
+        for (NodeName host : hosts) {
+            List<Call> own = calls.apply(host);
+            if (!own.isEmpty())
+                asked.put(
+                        host,
+                        CompletableFuture.supplyAsync(
+                                () -> port.ask(host, own), Thread::startVirtualThread));
+        }
+        var replies = new LinkedHashMap<NodeName, List<Reply>>();
+        asked.forEach((host, future) -> replies.put(host, future.join()));
+        return replies;
+    }
+
+    private static Failure failure(NodeName host, Call call, Reply reply, String remedy) {
+        String error = reply.text().strip().replace("\n", "; ");
+        if (reply.outcome() == Outcome.UNREACHABLE)
+            return new Failure(
+                    Failure.UNAVAILABLE,
+                    "%1$s can't be reached (%2$s). `ssh %1$s true` must work for root without a prompt.\n%3$s"
+                            .formatted(host, error, remedy));
+        String what =
+                switch (call.verb()) {
+                    case LIST -> "The hypervisor can't be asked";
+                    case DUMP, DUMP_LIVE, READ, READ_COPY, LOCATE, VALIDATE ->
+                            call.subject() + " can't be read";
+                    case CHECK -> call.subject() + " can't be checked";
+                    case WRITE -> call.subject() + " can't be written";
+                    case SAVE_STATE -> "The state of %s can't be saved".formatted(call.subject());
+                    case ACTIVATE_HOOK -> "libvirt's hook can't be activated";
+                    case REDEFINE, UNDEFINE ->
+                            "libvirt's own definition of %s can't be replaced"
+                                    .formatted(call.subject());
+                    case DISABLE_AUTOSTART ->
+                            "The autostart of %s can't be switched off".formatted(call.subject());
+                };
+        return new Failure(
+                ExitCodes.FAILED, "%s on %s (%s).\n%s".formatted(what, host, error, remedy));
+    }
+}

@@ -1,0 +1,255 @@
+package io.systole.cli.vm;
+
+import static io.systole.cli.vm.AddCommand.usage;
+
+import io.systole.cli.command.Failure;
+import io.systole.cli.request.RequestExecution;
+import io.systole.cli.vm.DomainInventory.Found;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DomainFact.Fact;
+import io.systole.control.definition.DomainHosts.Call;
+import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.definition.HostUse;
+import io.systole.control.definition.StateCopy;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.request.AddVms;
+import io.systole.control.vm.NewVm;
+import io.systole.control.vm.VmResources;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Adds domains to the cluster. It saves their state, copies the definitions and switches off the autostart before it creates the
+/// resources: an agent can't see a guest without its definition.
+final class VmImporter {
+    private static final String REPEAT =
+            "The cluster is unchanged. Repeat the command to continue.";
+
+    /// The options of the command.
+    record Choices(
+            Optional<String> id,
+            Optional<String> directory,
+            Optional<String> stateDirectory,
+            Map<String, String> parameters,
+            boolean isStopped,
+            boolean isForced) {}
+
+    private record Candidate(
+            String id, Found found, Optional<NodeName> host, Optional<Definition> guest) {
+        /// Also what was attached to the running guest only.
+        List<HostUse> uses() {
+            return Stream.concat(Stream.of(found.definition()), guest.stream())
+                    .flatMap(it -> it.uses().stream())
+                    .distinct()
+                    .toList();
+        }
+
+        NodeName home() {
+            return host.orElse(found.home());
+        }
+    }
+
+    private final TargetHosts hosts;
+    private final DomainInventory domains;
+    private final Choices choices;
+    private final VmResources resources;
+    private final List<String> ids = new ArrayList<>();
+    private final List<Candidate> candidates = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
+    private final Map<NodeName, List<Call>> autostarts = new LinkedHashMap<>();
+
+    VmImporter(TargetHosts hosts, DomainInventory domains, Choices choices) {
+        this.choices = choices;
+        this.hosts = hosts;
+        this.domains = domains;
+        this.resources = new VmResources(hosts.cluster.snapshot());
+    }
+
+    void add(String domain, Optional<Found> fromFile) {
+        String name = choices.id().orElse(domain);
+        Optional<String> owner = domains.owner(domain);
+        if (owner.isPresent() && choices.id().isPresent() && !owner.get().equals(name))
+            throw usage(
+                    "The cluster has the domain %s already, as the resource %s."
+                            .formatted(domain, owner.get()));
+        ids.add(owner.orElse(name));
+        if (owner.isPresent()) return;
+        Found found = fromFile.orElseGet(() -> domains.find(domain));
+        if (!Definition.isUsableName(domain))
+            throw usage(
+                    "The resource agents can't handle the domain name '%s'. Rename the domain: use letters, digits and _.+@:- but not digits alone."
+                            .formatted(domain));
+        if (!name.matches("[A-Za-z_][\\w.-]*"))
+            throw usage(
+                    "'%s' is not a valid name for a resource: it begins with a letter, and has only letters, digits and _.- in it. Choose one with --name."
+                            .formatted(name));
+        if (resources.isTaken(name))
+            throw usage(
+                    "The name '%s' is taken in the cluster's configuration. Choose another with --name."
+                            .formatted(name));
+        if (!choices.isStopped()) domains.requireKnownState(domain);
+        candidates.add(new Candidate(name, found, domains.host(domain), domains.guest(domain)));
+        remarks.addAll(DefinitionLoader.warnings(name, found.definition()));
+        if (!found.definition().canMigrate())
+            remarks.add(
+                    "%1$s gets allow-migrate=false, so a drain stops it and starts it on another host. To keep it where it is instead, set its meta-attribute on-drain=stay."
+                            .formatted(name));
+        domains.about(domain, Fact.SNAPSHOTS)
+                .forEach(it ->
+                        remarks.add(
+                                "Warning: libvirt refuses to migrate %1$s while it has snapshots. On %2$s, see: virsh snapshot-list %1$s"
+                                        .formatted(domain, it.host())));
+        domains.about(domain, Fact.AUTOSTART)
+                .forEach(it -> {
+                    remarks.add(
+                            "The autostart of %s on %s is switched off."
+                                    .formatted(domain, it.host()));
+                    autostarts
+                            .computeIfAbsent(it.host(), _ -> new ArrayList<>())
+                            .add(
+                                    new Call(
+                                            Verb.DISABLE_AUTOSTART,
+                                            it.file().isEmpty() ? domain : it.file()));
+                });
+    }
+
+    /// A file stays where it is if that is shared storage, or Xen's own directory.
+    private String path(Candidate vm, StorageLocator storage) {
+        String own = vm.found().file();
+        boolean stays =
+                choices.directory().isEmpty()
+                        && !own.isEmpty()
+                        && (own.matches("/etc/xen/(vm/)?[^/]+")
+                                || storage.on(vm.found().home()).isShared(own));
+        String path = stays ? own : usualPath(vm);
+        if (!path.matches("/[\\p{L}\\w./+@:-]+"))
+            throw usage(
+                    "The resource agents can't handle the path '%s'. Choose another with --directory."
+                            .formatted(path));
+        if (path.matches("/etc/(libvirt/qemu|xen/auto)/.*"))
+            throw usage(
+                    "%s belongs to the hypervisor. Choose another place with --directory."
+                            .formatted(path));
+        domains.user(path)
+                .ifPresent(it -> {
+                    throw usage(
+                            "%s is the definition of %s. Choose another place with --directory."
+                                    .formatted(path, it));
+                });
+        return path;
+    }
+
+    private String usualPath(Candidate vm) {
+        Definition definition = vm.found().definition();
+        String place = choices.directory().orElseGet(() -> resources.directory(definition.kind()));
+        return place + "/" + definition.name() + definition.kind().extension;
+    }
+
+    private Stream<String> sources(Candidate vm) {
+        return Stream.of(
+                        StorageLocator.sources(vm.uses()),
+                        LibvirtTakeover.sources(vm.found().definition(), choices.stateDirectory()),
+                        Stream.of(usualPath(vm), vm.found().file()))
+                .flatMap(it -> it)
+                .filter(it -> !it.isEmpty());
+    }
+
+    private NewVm plan(
+            Candidate vm,
+            String path,
+            StorageLocator storage,
+            LibvirtTakeover takeover,
+            DefinitionCopies copies) {
+        var needs = new LinkedHashSet<String>();
+        try {
+            needs.addAll(storage.resources(vm.id(), vm.uses(), vm.home(), choices.isForced()));
+        } catch (Failure refusal) {
+            // So that one change of the definition is enough.
+            var lines =
+                    new ArrayList<>(DefinitionLoader.warnings(vm.id(), vm.found().definition()));
+            lines.add(refusal.getMessage());
+            throw new Failure(refusal.exitCode(), String.join("\n", lines));
+        }
+        var prepared =
+                takeover.prepare(
+                        new LibvirtTakeover.Domain(
+                                vm.id(),
+                                vm.found().definition(),
+                                vm.home(),
+                                vm.host().isPresent(),
+                                vm.guest()),
+                        Optional.empty());
+        prepared.obstacle()
+                .ifPresent(it -> {
+                    if (!choices.isForced())
+                        throw ConfiguredVm.refusal(it + " To add it anyway, add --force.");
+                    remarks.add("Warning: " + it);
+                });
+        Definition definition = prepared.definition();
+        takeover.removeOwnDefinition(definition);
+        Stream.concat(Stream.of(path), definition.stateCopy().map(StateCopy::directory).stream())
+                .forEach(it -> storage.on(vm.home()).resource(it).ifPresent(needs::add));
+        var planned = copies.plan(path, definition.text(), Optional.empty(), vm.found().origin());
+        var added =
+                new NewVm(
+                        vm.id(),
+                        definition,
+                        path,
+                        vm.host(),
+                        List.copyOf(needs),
+                        choices.parameters(),
+                        DefinitionNotes.NONE.withVersion(planned.version(), planned.lacking()));
+        remarks.addAll(
+                storage.warnings(
+                        vm.id(),
+                        definition,
+                        vm.uses(),
+                        vm.home(),
+                        resources.parameters(added).getOrDefault("migrate_options", "")));
+        return added;
+    }
+
+    int run(RequestExecution execution) throws InterruptedException {
+        var storage = new StorageLocator(hosts, candidates.stream().flatMap(this::sources));
+        var keepers = new LinkedHashMap<String, DefinitionCopies.Keepers>();
+        for (Candidate vm : candidates)
+            keepers.put(path(vm, storage), storage.keepers(path(vm, storage), vm.home()));
+        var copies = new DefinitionCopies(hosts, keepers);
+        var takeover = new LibvirtTakeover(hosts, storage, choices.stateDirectory());
+        List<NewVm> vms =
+                candidates.stream()
+                        .map(it -> plan(it, path(it, storage), storage, takeover, copies))
+                        .toList();
+        remarks.addAll(0, takeover.remarks());
+        remarks.addAll(0, copies.remarks());
+        var histories = new HistoryEraser(hosts.cluster, REPEAT);
+        return execution.run(
+                new AddVms(ids, vms, choices.isStopped(), remarks),
+                new RequestExecution.Steps() {
+                    private boolean isPrepared;
+
+                    @Override
+                    public void beforeChange() throws InterruptedException {
+                        if (isPrepared) return;
+                        takeover.saveState(REPEAT);
+                        copies.write(REPEAT);
+                        hosts.change(autostarts, REPEAT);
+                        // With the history of a former resource of this name, a host would not
+                        // be probed.
+                        histories.erase(ids);
+                        isPrepared = true;
+                    }
+
+                    @Override
+                    public void afterChange() throws InterruptedException {
+                        histories.endRelease();
+                        takeover.finish("The VM is in the cluster. Do not use that definition.");
+                    }
+                });
+    }
+}

@@ -1,0 +1,23 @@
+package io.systole.operator;
+
+import io.systole.control.access.UserRole;
+import io.systole.http.Authenticator;
+import io.systole.operator.peer.Peer;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Lets in the daemons of the other hosts, besides the users of this one.
+///
+/// @param isProof whether a password shows that the caller is such a daemon
+record PeerAuthenticator(Authenticator users, Predicate<String> isProof) implements Authenticator {
+    @Override
+    public Optional<UserRole> withPassword(String user, String password) {
+        if (!user.equals(Peer.USER)) return users.withPassword(user, password);
+        return isProof.test(password) ? Optional.of(UserRole.VIEWER) : Optional.empty();
+    }
+
+    @Override
+    public Optional<UserRole> ofThisHost(String user) {
+        return user.equals(Peer.USER) ? Optional.of(UserRole.VIEWER) : users.ofThisHost(user);
+    }
+}

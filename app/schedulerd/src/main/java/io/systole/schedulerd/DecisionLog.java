@@ -1,0 +1,84 @@
+package io.systole.schedulerd;
+
+import io.systole.control.report.SchedulerNotice;
+import io.systole.pacemaker.archive.InputArchive;
+import io.systole.pacemaker.archive.InputArchive.Slot;
+import io.systole.pacemaker.wire.SchedulerRequest;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/// Keeps for people and tools what was decided: the saved document, and lines in the log in the words of Pacemaker's own
+/// scheduler, which tools look for.
+///
+/// A large document takes a second to be compressed, which the next request does not wait for: a thread of its own saves, one
+/// document at a time.
+final class DecisionLog {
+    private final InputArchive archive;
+    private final PacemakerLog log;
+
+    /// The version of the document that was saved last, and where.
+    private Map<String, String> version = Map.of();
+
+    private Optional<SchedulerNotice> logged = Optional.empty();
+    private Optional<Slot> saved = Optional.empty();
+    private CompletableFuture<Boolean> saving = CompletableFuture.completedFuture(true);
+
+    DecisionLog(InputArchive archive, PacemakerLog log) {
+        this.archive = archive;
+        this.log = log;
+    }
+
+    /// Where the document of the request will be saved, or is already because it is still that of the last request.
+    Slot slotFor(SchedulerRequest request, DaemonDecision decision) {
+        boolean isSaved =
+                saved.filter(slot -> slot.series() == decision.series()).isPresent()
+                        && request.document().attributes().equals(version);
+        return isSaved ? saved.get() : archive.next(decision.series(), decision.kept());
+    }
+
+    void keep(SchedulerRequest request, DaemonDecision decision, Slot slot) {
+        if (!decision.notice().equals(logged))
+            decision.notice().ifPresent(it -> log.error(it.describe()));
+        logged = decision.notice();
+        for (String line : decision.summary()) log.notice("Actions: " + line);
+        String what = "Calculated transition %d".formatted(decision.transition());
+        String where = slot.number().isEmpty() ? "" : ", saving inputs in " + slot.path();
+        switch (decision.series()) {
+            case INPUT -> log.notice(what + where);
+            case WARNING -> log.warning(what + " (with warnings)" + where);
+            case ERROR -> log.error(what + " (with errors)" + where);
+        }
+        if (saved.filter(slot::equals).isEmpty()) save(request, decision, slot);
+    }
+
+    /// Waits until everything is saved.
+    void close() {
+        saving.join();
+    }
+
+    private void save(SchedulerRequest request, DaemonDecision decision, Slot slot) {
+        boolean wasDiskUsable = saving.join();
+        version = request.document().attributes();
+        saved = Optional.of(slot);
+        saving =
+                CompletableFuture.supplyAsync(
+                        () -> isSaved(request, decision, slot, wasDiskUsable));
+    }
+
+    private boolean isSaved(
+            SchedulerRequest request, DaemonDecision decision, Slot slot, boolean wasDiskUsable) {
+        try {
+            archive.save(slot, request.document(), decision.at());
+            return true;
+        } catch (IOException unwritable) {
+            // Once is enough: the next one will most likely fail as well.
+            if (wasDiskUsable)
+                log.warning(
+                        "Inputs can't be saved: %s. Scheduling continues; make sure that %s has free space and is writable."
+                                .formatted(unwritable, slot.path().getParent()));
+            return false;
+        }
+    }
+}

@@ -1,0 +1,350 @@
+package io.systole.schedulerd;
+
+import io.systole.cib.Cib;
+import io.systole.cib.Problem;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.CibWriter;
+import io.systole.control.edit.CibValues;
+import io.systole.control.report.SchedulerNotice;
+import io.systole.control.report.SchedulerNotice.Kind;
+import io.systole.model.LenientParser;
+import io.systole.model.PacemakerVersion;
+import io.systole.model.Policy;
+import io.systole.pacemaker.archive.InputArchive;
+import io.systole.pacemaker.archive.InputSeries;
+import io.systole.pacemaker.tools.NodeAttributes;
+import io.systole.pacemaker.tools.StockScheduler;
+import io.systole.pacemaker.wire.SchedulerRequest;
+import io.systole.scheduler.LiveScheduler;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.observe.UnconfirmedFailureState;
+import io.systole.scheduler.verification.PlanViolation;
+import io.systole.transition.Step;
+import io.systole.transition.TransitionGraph;
+import io.systole.transition.xml.GraphXml;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Finds an answer to each request: the scheduler's; where that can't read the document, fails or takes too long,
+/// that of Pacemaker's own scheduler; and where there is none at all, to do nothing for now.
+final class RequestHandler {
+    /// How long to wait before the next attempt where there is no decision.
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+
+    private static final Duration MOMENT = Duration.ofSeconds(2);
+
+    /// Long chains of dependencies are followed link by link.
+    private static final int STACK = 64 * 1024 * 1024;
+
+    /// Under `continuity` a failure may pass by itself, and Pacemaker's own scheduler would interrupt VMs.
+    private static final int PATIENT_FAILURES = 3;
+
+    /// Pacemaker's scheduler plans the same forever in some clusters: it must not be asked in a loop.
+    private static final int STOCK_RECHECKS = 10;
+
+    /// The scheduler, as tests can replace it.
+    interface Scheduling {
+        LiveScheduler.Decision decide(
+                Cib cib, Instant now, Policy policy, int transition, String featureSet);
+    }
+
+    private final Duration limit;
+    private final InstantSource clock;
+    private final PacemakerLog log;
+    private final Scheduling scheduling;
+    private final StockScheduler stock;
+    private final Optional<PacemakerVersion> installed;
+    private final ConfigurationProblems problems;
+    private Optional<String> accepted = Optional.empty();
+    private Optional<String> planWarning = Optional.empty();
+    private final ExecutorService worker =
+            Executors.newSingleThreadExecutor(task ->
+                    Thread.ofPlatform()
+                            .daemon()
+                            .name("scheduler")
+                            .stackSize(STACK)
+                            .unstarted(task));
+    private int transition;
+    private int failures;
+    private int stockPlans;
+    private final AbsentControllers absences = new AbsentControllers();
+    private final ErasedAttributes erasures = new ErasedAttributes();
+    private final NodeAttributes attributes;
+    private Future<?> calculation = CompletableFuture.completedFuture("none yet");
+
+    RequestHandler(
+            SchedulerSettings settings,
+            InstantSource clock,
+            PacemakerLog log,
+            Scheduling scheduling,
+            Optional<PacemakerVersion> installed,
+            NodeAttributes attributes) {
+        this.attributes = attributes;
+        this.installed = installed;
+        this.problems = new ConfigurationProblems(log);
+        this.limit = settings.calculation();
+        this.clock = clock;
+        this.log = log;
+        this.scheduling = scheduling;
+        this.stock = new StockScheduler(settings.simulator());
+        // Another number than any before, also of a daemon before this one: no cluster asks ten
+        // times a second for long.
+        this.transition = (int) (clock.millis() / 100 % 2_000_000_000);
+    }
+
+    DaemonDecision decide(SchedulerRequest request) {
+        transition++;
+        Instant now = clock.instant();
+        Element document = request.document();
+        List<Problem> refusals = CibReader.refusals(document, "the document");
+
+        Optional<String> awaited = absences.awaited(document, now);
+        if (awaited.isPresent())
+            return waiting(
+                    "The controller of %s has died. Nothing is decided until it is back, for 30 s at most."
+                            .formatted(awaited.get()),
+                    document,
+                    now);
+        var erased = erasures.awaited(document, now);
+        if (erased.isPresent()) {
+            attributes.refresh();
+            return waiting(
+                    "The attributes of %s are missing from the CIB. Nothing is decided until they are written again, for 10 s at most."
+                            .formatted(erased.get()),
+                    document,
+                    now);
+        }
+        if (!refusals.isEmpty())
+            return byStock(
+                    stock.decide(document),
+                    document,
+                    now,
+                    new SchedulerNotice(Kind.UNREADABLE, refusals.getFirst().what()));
+        String tooSlow = "a decision takes longer than " + limit.toSeconds() + " s";
+        if (!calculation.isDone()) return instead(request, now, tooSlow);
+        Future<DaemonDecision> decided = worker.submit(() -> calculate(request, now));
+        calculation = decided;
+        try {
+            DaemonDecision decision = decided.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            failures = 0;
+            stockPlans = 0;
+            return decision;
+        } catch (TimeoutException tooLong) {
+            return instead(request, now, tooSlow);
+        } catch (ExecutionException failed) {
+            Throwable cause = failed.getCause();
+            return afterFailure(request, now, cause == null ? failed : cause);
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+            return nothing(document, now, Optional.empty());
+        }
+    }
+
+    DaemonDecision decide(SchedulerRequest.Reading.Unparsed unparsed) {
+        transition++;
+        return byStock(
+                stock.decide(unparsed.document()),
+                unparsed.request().document(),
+                clock.instant(),
+                new SchedulerNotice(Kind.UNREADABLE, unparsed.why()));
+    }
+
+    /// In place of a decision that can't be delivered: without any answer the controller would end.
+    DaemonDecision undeliverable(SchedulerRequest request) {
+        String why = "the plan does not fit into the controller's buffer; raise PCMK_ipc_buffer";
+        return nothing(
+                request.document(),
+                clock.instant(),
+                Optional.of(new SchedulerNotice(Kind.UNDECIDED, why)));
+    }
+
+    /// The graph for the [WarmUp]. It does the work of a decision, but nothing is counted, logged or remembered.
+    String rehearse(SchedulerRequest request) {
+        Instant now = clock.instant();
+        Cib cib = understand(request.document());
+        Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
+        var decision = LiveScheduler.decide(cib, now, policy, 0, request.version());
+        var _ = ConfigurationProblems.of(request.document());
+        var _ = decision.schedule().explanation().summary().lines();
+        return GraphXml.write(decision.graph());
+    }
+
+    private Cib understand(Element document) {
+        return CibReader.understand(
+                document, installed.orElseGet(() -> CibReader.pacemakerOf(document)));
+    }
+
+    private DaemonDecision calculate(SchedulerRequest request, Instant now) {
+        Element document = request.document();
+        Cib cib = understand(document);
+        Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
+        var decision = scheduling.decide(cib, now, policy, transition, request.version());
+        logAccepted(words(decision.accepted()));
+        logPlanWarning(decision.schedule().warning());
+        var explanation = decision.schedule().explanation();
+        var alarms = explanation.observation().alarms();
+        var summary = new ArrayList<>(explanation.summary().lines());
+        for (UnconfirmedFailureState alarm : alarms)
+            if (alarm instanceof UnconfirmedFailureState.Open open) summary.add(open.describe());
+        InputSeries series = seriesOf(decision.graph(), problems.check(document));
+        return new DaemonDecision(
+                transition,
+                GraphXml.write(decision.graph()),
+                now,
+                series,
+                InputArchive.limitOf(series, cib, now),
+                summary,
+                decision.graph().hasWork()
+                        ? Optional.empty()
+                        : Optional.of(
+                                new DaemonDecision.AtRest(decision.schedule().stays(), alarms)),
+                words(decision.prevented()).map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
+                decision.graph()
+                        .header("recheck-by")
+                        .filter(_ -> policy == Policy.CONTINUITY)
+                        .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds))));
+    }
+
+    /// One stands for all, the same in each plan.
+    private static Optional<String> words(List<PlanViolation> breaches) {
+        return breaches.stream().map(PlanViolation::words).min(Comparator.naturalOrder());
+    }
+
+    /// Once, as long as it applies to each plan.
+    private void logPlanWarning(Optional<String> warning) {
+        if (!warning.equals(planWarning)) warning.ifPresent(log::warning);
+        planWarning = warning;
+    }
+
+    private void logAccepted(Optional<String> breach) {
+        if (breach.isPresent() && !breach.equals(accepted))
+            log.warning(
+                    "The plan check lets a step pass because a recovery needs it: "
+                            + breach.get()
+                            + ".");
+        accepted = breach;
+    }
+
+    private static InputSeries seriesOf(TransitionGraph graph, InputSeries ofConfiguration) {
+        boolean fences = graph.steps().stream().anyMatch(Step::isFencing);
+        return fences && ofConfiguration == InputSeries.INPUT
+                ? InputSeries.WARNING
+                : ofConfiguration;
+    }
+
+    private DaemonDecision afterFailure(SchedulerRequest request, Instant now, Throwable failure) {
+        failures++;
+        String what = "Systole failed to decide (%s).".formatted(placeOf(failure));
+        boolean isPatient = failures <= PATIENT_FAILURES && asksForContinuity(request, now);
+        if (!isPatient) return instead(request, now, placeOf(failure));
+        log.error(what + " No actions for now; retrying in 10 s.");
+        return nothing(request.document(), now, Optional.empty());
+    }
+
+    private static String placeOf(Throwable failure) {
+        StackTraceElement[] trace = failure.getStackTrace();
+        return trace.length == 0 ? failure.toString() : failure + " at " + trace[0];
+    }
+
+    private static boolean asksForContinuity(SchedulerRequest request, Instant now) {
+        try {
+            Cib cib = CibReader.understand(request.document());
+            return Scheduler.policyOf(cib, now).filter(Policy.CONTINUITY::equals).isPresent();
+        } catch (RuntimeException unreadable) {
+            return false;
+        }
+    }
+
+    /// What Pacemaker's own scheduler would do.
+    private DaemonDecision instead(SchedulerRequest request, Instant now, String why) {
+        Element document = request.document();
+        return byStock(
+                stock.decide(document), document, now, new SchedulerNotice(Kind.FAILING, why));
+    }
+
+    private DaemonDecision byStock(
+            Optional<Element> answer, Element document, Instant now, SchedulerNotice why) {
+        if (answer.isEmpty())
+            return nothing(
+                    document, now, Optional.of(new SchedulerNotice(Kind.UNDECIDED, why.detail())));
+        Element graph = answer.get().with("transition_id", Integer.toString(transition));
+        boolean hasWork =
+                graph.everything().anyMatch(step -> step.is("rsc_op") || step.is("crm_event"));
+        // The notice is written when the cluster is at rest, which only another request shows.
+        stockPlans = hasWork ? stockPlans + 1 : 0;
+        Optional<Instant> again =
+                hasWork && stockPlans <= STOCK_RECHECKS
+                        ? Optional.of(now.plus(MOMENT))
+                        : Optional.empty();
+        if (again.isPresent())
+            graph = graph.with("recheck-by", Long.toString(again.get().getEpochSecond()));
+        return new DaemonDecision(
+                transition,
+                CibWriter.write(graph),
+                now,
+                InputSeries.ERROR,
+                kept(InputSeries.ERROR, document),
+                List.of(),
+                hasWork ? Optional.empty() : Optional.of(DaemonDecision.AtRest.NOTHING),
+                Optional.of(why),
+                again);
+    }
+
+    /// Without evaluating rules, for a document that may be unreadable.
+    private static int kept(InputSeries series, Element document) {
+        if (document.children().isEmpty()) return 0;
+        return (int)
+                LenientParser.integer(CibValues.option(document, series.option()).orElse(""))
+                        .orElse(series.usualLimit());
+    }
+
+    private DaemonDecision waiting(String why, Element document, Instant now) {
+        log.notice(why);
+        return new DaemonDecision(
+                transition,
+                emptyGraph(now.plus(MOMENT)),
+                now,
+                InputSeries.INPUT,
+                kept(InputSeries.INPUT, document),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(now.plus(MOMENT)));
+    }
+
+    private DaemonDecision nothing(
+            Element document, Instant now, Optional<SchedulerNotice> notice) {
+        Instant again = now.plus(PAUSE);
+        return new DaemonDecision(
+                transition,
+                emptyGraph(again),
+                now,
+                InputSeries.ERROR,
+                kept(InputSeries.ERROR, document),
+                List.of(),
+                notice.map(_ -> DaemonDecision.AtRest.NOTHING),
+                notice,
+                Optional.of(again));
+    }
+
+    /// Nothing is to be done before that time.
+    private String emptyGraph(Instant until) {
+        return ("<transition_graph cluster-delay=\"60s\" stonith-timeout=\"60s\" fencing-timeout=\"60s\""
+                        + " failed-stop-offset=\"INFINITY\" failed-start-offset=\"INFINITY\" batch-limit=\"0\""
+                        + " transition_id=\"%d\" recheck-by=\"%d\"/>")
+                .formatted(transition, until.getEpochSecond());
+    }
+}

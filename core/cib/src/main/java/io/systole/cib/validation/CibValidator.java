@@ -1,0 +1,54 @@
+package io.systole.cib.validation;
+
+import io.systole.cib.Cib;
+import io.systole.cib.Problem;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.model.PacemakerVersion;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Finds all problems in a document, in the order of its lines.
+///
+/// An error keeps the document from doing what was intended. A warning says what is done instead.
+public final class CibValidator {
+    private CibValidator() {}
+
+    /// Checks a text, including whether it is well-formed XML.
+    public static List<Problem> check(CharSequence text, String fileName) {
+        return switch (XmlTreeReader.parse(new StringReader(text.toString()), fileName)) {
+            case XmlTreeReader.Parsed.Broken(var problem) -> List.of(problem);
+            case XmlTreeReader.Parsed.Tree(var root) -> check(root, fileName);
+        };
+    }
+
+    public static List<Problem> check(Cib cib, String fileName) {
+        return check(cib.root(), cib.pacemaker(), fileName);
+    }
+
+    public static List<Problem> check(Element root, String fileName) {
+        return check(root, CibReader.pacemakerOf(root), fileName);
+    }
+
+    private static List<Problem> check(Element root, PacemakerVersion pacemaker, String fileName) {
+        var problems = new ArrayList<>(CibReader.refusals(root, fileName));
+        if (!root.is("cib")) return List.copyOf(problems);
+        CibReader.novelty(root, fileName).ifPresent(problems::add);
+        var collector = new ProblemCollector(fileName);
+        var names = DefinedNames.in(root);
+        SectionValidator.check(root, collector);
+        IdValidator.check(root, collector);
+        ReferenceValidator.check(root, names, collector);
+        NodeValidator.check(root, collector);
+        ClusterOptionValidator.check(root, pacemaker, collector);
+        ResourceValidator.check(root, names, collector);
+        ConstraintValidator.check(root, names, collector);
+        RuleValidator.check(root, collector);
+        HistoryValidator.check(root, collector);
+        problems.addAll(collector.all());
+        problems.sort(Problem.BY_LINE);
+        return List.copyOf(problems);
+    }
+}

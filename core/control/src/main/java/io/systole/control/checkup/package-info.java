@@ -1,5 +1,0 @@
-/// What could hurt a cluster one day, and the commands that fix it.
-@NullMarked
-package io.systole.control.checkup;
-
-import org.jspecify.annotations.NullMarked;

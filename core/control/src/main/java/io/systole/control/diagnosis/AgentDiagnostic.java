@@ -1,0 +1,79 @@
+package io.systole.control.diagnosis;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.status.PlacedResource;
+import io.systole.model.AgentName;
+import io.systole.model.LenientParser;
+import io.systole.model.NameList;
+import io.systole.model.Task;
+import io.systole.scheduler.observe.Observation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Settings with which the agents of VMs do harm.
+final class AgentDiagnostic {
+    private static final String LIBVIRTS_DIRECTORY = "/etc/libvirt/qemu/";
+    private static final Duration SHORTEST_STOP = Duration.ofSeconds(60);
+    private static final Duration ADVISED_STOP = Duration.ofSeconds(180);
+
+    private AgentDiagnostic() {}
+
+    static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
+        Observation observed = cluster.snapshot().observe();
+        var misplaced = new ArrayList<String>();
+        var hurried = new ArrayList<String>();
+        for (PlacedResource vm : cluster.status().machines()) {
+            String agent = observed.agent(vm.id()).map(AgentName::type).orElse("");
+            if (!agent.equals("VirtualDomain") && !agent.equals("Xen")) continue;
+            Map<String, String> parameters =
+                    observed.parameters(
+                            vm.id(), vm.host().orElse(cluster.snapshot().hosts().getFirst()));
+            if (parameters.getOrDefault("config", "").startsWith(LIBVIRTS_DIRECTORY))
+                misplaced.add(vm.id());
+            if (waitsForShutdown(parameters)
+                    && observed.timeout(vm.id(), Task.STOP).compareTo(SHORTEST_STOP) < 0)
+                hurried.add(vm.id());
+        }
+        if (!misplaced.isEmpty())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.WARNING,
+                            "%s %s defined in %s, which belongs to libvirt."
+                                    .formatted(
+                                            NameList.and(misplaced),
+                                            misplaced.size() == 1 ? "is" : "are",
+                                            LIBVIRTS_DIRECTORY),
+                            "The agent undefines the domain, and libvirt then removes that file: a later start can fail. Copy it to another directory on each host, and change the parameter config. With on-change=keep that needs no restart."));
+        if (!hurried.isEmpty()) found.accept(shortStop(cluster, hurried));
+    }
+
+    private static boolean waitsForShutdown(Map<String, String> parameters) {
+        return !LenientParser.isTrue(parameters.getOrDefault("force_stop", ""))
+                && !parameters.containsKey("shutdown_timeout");
+    }
+
+    private static Finding shortStop(DiagnosisContext cluster, List<String> vms) {
+        String first = vms.getFirst();
+        String id =
+                ResourceSettings.find(cluster.document(), first).stream()
+                        .flatMap(Element::everything)
+                        .filter(it -> it.is("op") && it.attribute("name", "").equals("stop"))
+                        .map(Element::id)
+                        .findFirst()
+                        .orElseGet(() ->
+                                CibValues.unusedIds(cluster.document()).apply(first + "-stop"));
+        return Finding.warning(
+                "The stop timeout of %s is only %d s."
+                        .formatted(
+                                NameList.and(vms),
+                                cluster.snapshot().observe().timeout(first, Task.STOP).toSeconds()),
+                "The agent destroys a guest that is still shutting down, and a stop that times out fences the host."
+                        + VmDiagnostic.others(vms),
+                cluster.checked(it -> it.timeout(first, Task.STOP, id, ADVISED_STOP)));
+    }
+}

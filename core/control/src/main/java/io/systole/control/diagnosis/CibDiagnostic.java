@@ -1,0 +1,39 @@
+package io.systole.control.diagnosis;
+
+import io.systole.cib.Problem;
+import io.systole.cib.document.Element;
+import io.systole.cib.validation.CibValidator;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.report.SchedulerNotice;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Parts of the configuration that don't do what was intended, and what the scheduler daemon says of the document.
+final class CibDiagnostic {
+    private CibDiagnostic() {}
+
+    static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
+        for (SchedulerNotice notice : SchedulerNotice.in(cluster.document()))
+            found.accept(
+                    new Finding(
+                            notice.kind() == SchedulerNotice.Kind.UNDECIDED
+                                    ? Finding.Severity.DANGER
+                                    : Finding.Severity.WARNING,
+                            notice.what(),
+                            notice.advice()));
+        for (Problem problem : CibValidator.check(cluster.document(), "the configuration"))
+            found.accept(
+                    new Finding(
+                            problem.isError() ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
+                            lead(problem, cluster.document()) + ": " + problem.what() + ".",
+                            (problem.consequence() + " " + problem.advice()).strip()));
+    }
+
+    private static String lead(Problem problem, Element document) {
+        if (CibReader.refusals(document, problem.file()).contains(problem))
+            return "Systole's answers may be wrong";
+        return CibReader.novelty(document, problem.file()).equals(Optional.of(problem))
+                ? "Pacemaker is newer than Systole"
+                : "The configuration has an error";
+    }
+}

@@ -1,0 +1,94 @@
+package io.systole.control.diagnosis;
+
+import io.systole.cib.config.ResourceDefinition.CloneDefinition;
+import io.systole.cib.config.ResourceTree;
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.Dependencies;
+import io.systole.control.edit.Dependencies.Ordering;
+import io.systole.model.Policy;
+import io.systole.model.Score;
+import java.util.HashSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Constraints on clones that say less, or more, than was probably meant.
+final class CloneDiagnostic {
+    private final DiagnosisContext cluster;
+    private final ResourceTree resources;
+    private final Dependencies dependencies;
+
+    private CloneDiagnostic(DiagnosisContext cluster) {
+        this.cluster = cluster;
+        this.resources = cluster.snapshot().cib().resources();
+        this.dependencies = Dependencies.of(cluster.snapshot().cib());
+    }
+
+    static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
+        var check = new CloneDiagnostic(cluster);
+        // Under Pacemaker's rules the audit finds the restarts that follow.
+        if (cluster.snapshot().policy() == Policy.CONTINUITY || cluster.audit().isEmpty())
+            check.withoutInterleave().map(check::interleave).forEach(found);
+        CibValues.entries(cluster.document(), "constraints")
+                .filter(check::lacksRole)
+                .map(check::role)
+                .forEach(found);
+    }
+
+    private boolean isClone(String resource) {
+        return resources.find(resource).orElse(null) instanceof CloneDefinition;
+    }
+
+    /// An explicit `interleave=false` is a decision.
+    private Stream<Ordering> withoutInterleave() {
+        var seen = new HashSet<String>();
+        return dependencies.starts().stream()
+                .filter(it ->
+                        it.kind() == Dependencies.Kind.MANDATORY
+                                && it.firstAction().equals("start"))
+                .filter(it -> isClone(it.first()) && isClone(it.then()))
+                .filter(it ->
+                        cluster.snapshot()
+                                .observe()
+                                .metaAttribute(it.then(), "interleave")
+                                .isEmpty())
+                .filter(it -> seen.add(it.then()));
+    }
+
+    private Finding interleave(Ordering ordering) {
+        return Finding.warning(
+                "Each instance of %s depends on all instances of %s (interleave is not set)."
+                        .formatted(ordering.then(), ordering.first()),
+                "When %s fails on one host, %s and what needs it may be restarted on all hosts."
+                        .formatted(ordering.first(), ordering.then()),
+                cluster.checked(it -> it.meta(ordering.then(), "interleave", "true")));
+    }
+
+    private boolean lacksRole(Element constraint) {
+        String clone = constraint.attribute("with-rsc", "");
+        return constraint.is("rsc_colocation")
+                && constraint.attribute("with-rsc-role").isEmpty()
+                && Score.parse(constraint.attribute("score", ""))
+                        .filter(Score::isInfinity)
+                        .isPresent()
+                && !resources.isCloned(constraint.attribute("rsc", ""))
+                && resources.primitives(clone).stream()
+                        .anyMatch(it ->
+                                cluster.snapshot()
+                                        .observe()
+                                        .configured()
+                                        .promotable()
+                                        .contains(it.id()));
+    }
+
+    private Finding role(Element constraint) {
+        String resource = constraint.attribute("rsc", "");
+        String clone = constraint.attribute("with-rsc", "");
+        return Finding.warning(
+                "%s may run with any instance of %s: the constraint '%s' lacks with-rsc-role=Promoted."
+                        .formatted(resource, clone, constraint.id()),
+                "It may be started, or left, on a host where %s is not promoted. If that is meant, with-rsc-role=Started says so."
+                        .formatted(clone),
+                cluster.checked(it -> it.withPromotedRole(constraint.id())));
+    }
+}

@@ -1,0 +1,234 @@
+package io.systole.control.diagnosis;
+
+import io.systole.control.edit.CibValues;
+import io.systole.control.quorum.QuorumLoss;
+import io.systole.control.status.HostFencing;
+import io.systole.control.status.NextStep;
+import io.systole.control.view.FenceDevices;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NameList;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.simulator.remedy.AdvisedAnswer;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Fix;
+import io.systole.simulator.remedy.Remedies;
+import io.systole.simulator.remedy.Remedy;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The states of a whole cluster that an administrator checks first. `audit` and `doctor` both begin with them.
+public final class ClusterStateDiagnostic {
+    static final String DOWN =
+            "If a host is lost and can't be fenced, its VMs are not started elsewhere.";
+
+    private final Snapshot cluster;
+    private final List<HostFencing> fencing;
+    private final Schedule plan;
+    private final Advisor advisor;
+
+    ClusterStateDiagnostic(Snapshot cluster, List<HostFencing> fencing, Advisor advisor) {
+        this.cluster = cluster;
+        this.fencing = fencing;
+        this.plan = advisor.schedule();
+        this.advisor = advisor;
+    }
+
+    /// As far as a saved document shows them. The worst first.
+    public static List<Finding> of(Snapshot cluster) {
+        var fencing =
+                HostFencing.of(
+                        cluster, cluster.observe().primitives(), cluster.reports().fenceHistory());
+        // Secrets may be masked.
+        Schedule plan = Scheduler.schedule(cluster.cib(), cluster.now(), cluster.policy());
+        var dangers = new ClusterStateDiagnostic(cluster, fencing, Advisor.of(plan));
+        return Stream.concat(dangers.all().stream(), dangers.down().stream()).toList();
+    }
+
+    List<Finding> all() {
+        return Stream.concat(present().stream(), FenceRaceDiagnostic.in(cluster, advisor).stream())
+                .toList();
+    }
+
+    /// Those that explain why `status` does not call the cluster protected.
+    List<Finding> present() {
+        return Stream.of(activeTwice(), maintenanceMode(), noQuorum(), noFencing())
+                .flatMap(it -> it)
+                .toList();
+    }
+
+    /// What should run and stays down, unless that follows from the state of the whole cluster. `doctor` has it from `status`.
+    private Optional<Finding> down() {
+        Observation state = cluster.observe();
+        if (state.isInMaintenanceMode()
+                || noQuorum().findAny().isPresent()
+                || (state.isFencingEnabled() && !state.configured().hasFenceDevice()))
+            return Optional.empty();
+        Set<String> wanted =
+                state.primitives().stream()
+                        .filter(it -> !it.disabled() && it.managed())
+                        .map(PrimitiveState::id)
+                        .collect(Collectors.toSet());
+        List<String> down =
+                plan.explanation().outcomes().stream()
+                        .filter(it -> it.after().isEmpty())
+                        .map(Outcome::resource)
+                        .filter(it ->
+                                wanted.contains(it)
+                                        && state.configured().single().contains(it)
+                                        && !cluster.cib().resources().isFenceDevice(it))
+                        .toList();
+        if (down.isEmpty()) return Optional.empty();
+        AdvisedAnswer<Why> why = advisor.why(down.getFirst()).getFirst();
+        return Optional.of(
+                Finding.danger(
+                        "%s should run, but %s."
+                                .formatted(
+                                        NameList.and(down),
+                                        why.answer().outcome().before().isEmpty()
+                                                ? (down.size() == 1 ? "stays down" : "stay down")
+                                                : "will be stopped"),
+                        "Cause: %s.%s"
+                                .formatted(
+                                        Cause.inBrief(
+                                                why.answer().causes().stream().limit(1).toList()),
+                                        why.fix().map(it -> " Fix: " + it.text() + ".").orElse("")),
+                        NextStep.of(why.fix())));
+    }
+
+    private Stream<Finding> activeTwice() {
+        return cluster.observe().primitives().stream()
+                .filter(it -> it.nodes().size() > 1)
+                .flatMap(it -> plan.explanation().why(it.id()).stream())
+                .flatMap(why ->
+                        Cause.reasons(why.causes()).stream()
+                                .flatMap(reason ->
+                                        reason instanceof Reason.ActiveTwice it
+                                                        && it.resource()
+                                                                .equals(why.outcome().name())
+                                                ? Stream.of(activeTwice(it, why))
+                                                : Stream.empty()))
+                .distinct();
+    }
+
+    private static Finding activeTwice(Reason.ActiveTwice twice, Why why) {
+        return Finding.danger(
+                "%s runs on %s at once.".formatted(twice.resource(), NameList.and(twice.nodes())),
+                (twice.vm()
+                                ? "Its disk may be damaged: check its file systems. Usually the hypervisor's autostart has started the second copy, so turn that off on each host. "
+                                : "Its data may be damaged. Find out what has started it outside the cluster. ")
+                        + why.what(),
+                NextStep.NONE);
+    }
+
+    /// An unfinished exchange of the scheduler has its own way out.
+    private Stream<Finding> maintenanceMode() {
+        Optional<UnfinishedExchange> exchange = UnfinishedExchange.in(cluster.document());
+        if (exchange.isPresent()) return Stream.of(exchange.get().finding(cluster.document()));
+        if (!cluster.observe().isInMaintenanceMode()) return Stream.empty();
+        Function<Remedies, Stream<Remedy>> end = it -> it.withoutOption("maintenance-mode");
+        return Stream.of(
+                Finding.danger(
+                        "The whole cluster is in maintenance mode.",
+                        "Nothing that fails is started again, and drains and host failures can't be checked. When the mode ends, %s."
+                                .formatted(
+                                        advisor.preview(end).orElse("everything stays as it is")),
+                        NextStep.checked(() -> advisor.check(end))));
+    }
+
+    private Stream<Finding> noQuorum() {
+        if (cluster.cib().hasQuorum()
+                || cluster.quorumLoss() == QuorumLoss.IGNORE
+                || !CibValues.isAnyHostOnline(cluster.document())) return Stream.empty();
+        var missing =
+                cluster.clusterNodes().stream()
+                        .filter(it -> !CibValues.isOnline(cluster.document(), it))
+                        .toList();
+        var stopping =
+                plan.explanation().outcomes().stream()
+                        .filter(it -> it.disturbed() && !missing.containsAll(it.before()))
+                        .map(Outcome::name)
+                        .filter(it -> !cluster.cib().resources().isFenceDevice(it))
+                        .toList();
+        Optional<Fix> fix = stopping.stream().findFirst().flatMap(advisor::fix);
+        return Stream.of(
+                Finding.danger(
+                        "The cluster has no quorum%s."
+                                .formatted(
+                                        missing.isEmpty()
+                                                ? ""
+                                                : " without " + NameList.and(missing)),
+                        "It starts nothing%s. Bring back the hosts that are missing.%s%s"
+                                .formatted(
+                                        stopping.isEmpty()
+                                                ? ""
+                                                : ", and stops " + NameList.and(stopping),
+                                        fix.map(it ->
+                                                        " To keep running what still runs: "
+                                                                + it.text()
+                                                                + ".")
+                                                .orElse(""),
+                                        new Reason.NoQuorum(missing, "")
+                                                .ifHostStaysOff(cluster.clusterNodes().size())
+                                                .map(" "::concat)
+                                                .orElse("")),
+                        NextStep.of(fix)));
+    }
+
+    private Stream<Finding> noFencing() {
+        boolean hasDevice =
+                !FenceDevices.all(cluster.document()).isEmpty()
+                        || FenceDevices.hasWatchdog(cluster.document());
+        if (!cluster.observe().isFencingEnabled())
+            return Stream.of(
+                    Finding.danger(
+                            "Fencing is disabled.",
+                            "When a host can't be reached, its VMs are started elsewhere although they may still run. Two copies of a VM destroy its disk. Configure a fence device for each host, and only then enable fencing.",
+                            hasDevice && fencing.stream().allMatch(it -> it.trouble().isEmpty())
+                                    ? NextStep.checked(() ->
+                                            advisor.check(it ->
+                                                    it.option(
+                                                            FenceDevices.enablingOption(
+                                                                    cluster.document()),
+                                                            "true")))
+                                    : NextStep.NONE));
+        if (!hasDevice)
+            return Stream.of(
+                    Finding.danger(
+                            "There is no fence device.",
+                            "The cluster starts and recovers nothing, because nothing can make sure that a lost host is off. Configure a fence device for each host.",
+                            NextStep.NONE));
+        var byReason = new LinkedHashMap<String, List<HostFencing>>();
+        for (HostFencing host : fencing)
+            host.trouble()
+                    .ifPresent(it ->
+                            byReason.computeIfAbsent(it.reason(), _ -> new ArrayList<>())
+                                    .add(host));
+        return byReason.values().stream().map(ClusterStateDiagnostic::unfenceable);
+    }
+
+    private static Finding unfenceable(List<HostFencing> hosts) {
+        var trouble = hosts.getFirst().trouble().orElseThrow();
+        return Finding.danger(
+                "%s can't be fenced: %s."
+                        .formatted(
+                                NameList.and(hosts.stream().map(HostFencing::host).toList()),
+                                hosts.size() == 1
+                                        ? trouble.reason()
+                                        : trouble.reason().replaceFirst(" it$", " them")),
+                DOWN + " " + trouble.remedy() + ".",
+                trouble.command());
+    }
+}

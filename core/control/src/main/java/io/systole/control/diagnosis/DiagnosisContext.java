@@ -1,0 +1,60 @@
+package io.systole.control.diagnosis;
+
+import io.systole.cib.document.Element;
+import io.systole.control.report.Reported;
+import io.systole.control.status.ClusterStatus;
+import io.systole.control.status.HostFencing;
+import io.systole.control.status.NextStep;
+import io.systole.control.view.Snapshot;
+import io.systole.simulator.audit.Audit;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Remedies;
+import io.systole.simulator.remedy.Remedy;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// What a checkup looks at.
+///
+/// @param audit      missing if it would take too long
+/// @param schedulers of the hosts that are online
+/// @param isRecorded whether `systoled` starts with the host on which this is asked, if that is known
+public record DiagnosisContext(
+        Snapshot snapshot,
+        ClusterStatus status,
+        List<HostFencing> fencing,
+        Optional<Audit> audit,
+        Reported<List<InstalledScheduler>> schedulers,
+        Optional<Boolean> isRecorded,
+        Advisor advisor) {
+    public DiagnosisContext(
+            Snapshot snapshot,
+            ClusterStatus status,
+            List<HostFencing> fencing,
+            Optional<Audit> audit,
+            Reported<List<InstalledScheduler>> schedulers,
+            Optional<Boolean> isRecorded) {
+        this(
+                snapshot,
+                status,
+                fencing,
+                audit,
+                schedulers,
+                isRecorded,
+                Advisor.of(snapshot.schedule()));
+    }
+
+    /// The command of a change, if that passes the gate.
+    NextStep checked(Function<Remedies, Stream<Remedy>> change) {
+        return NextStep.checked(() -> advisor.check(change));
+    }
+
+    ClusterStateDiagnostic dangers() {
+        return new ClusterStateDiagnostic(snapshot, fencing, advisor);
+    }
+
+    Element document() {
+        return snapshot.document();
+    }
+}

@@ -1,0 +1,42 @@
+package io.systole.control.diagnosis;
+
+import io.systole.control.status.NextStep;
+import io.systole.model.StepNumber.Note.SecondOpinion;
+import io.systole.scheduler.observe.UnconfirmedFailureState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/// Monitors that have lately raised a false alarm.
+final class FalseAlarmDiagnostic {
+
+    private static final Duration LATELY = Duration.ofDays(7);
+
+    private FalseAlarmDiagnostic() {}
+
+    static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
+        Instant oldest = cluster.snapshot().now().minus(LATELY);
+        for (UnconfirmedFailureState alarm : cluster.snapshot().observe().alarms())
+            if (alarm instanceof UnconfirmedFailureState.Refuted refuted
+                    && refuted.before().isAfter(oldest)) found.accept(finding(refuted));
+    }
+
+    private static Finding finding(UnconfirmedFailureState.Refuted alarm) {
+        boolean isFrequent = alarm.inARow() > 1;
+        String what =
+                "The monitor of %s has raised %s on %s. The repeated monitor found it running."
+                        .formatted(
+                                alarm.resource(),
+                                isFrequent
+                                        ? alarm.inARow() + " false alarms in a row"
+                                        : "a false alarm",
+                                alarm.node());
+        String why =
+                "After %d within minutes of each other, the next one restarts it. Look for the cause, such as a timeout that is too short for a busy host."
+                        .formatted(SecondOpinion.MOST_ALARMS);
+        NextStep command = NextStep.Known.HISTORY.with(alarm.resource());
+        return isFrequent
+                ? Finding.warning(what, why, command)
+                : Finding.advice(what, why, command);
+    }
+}

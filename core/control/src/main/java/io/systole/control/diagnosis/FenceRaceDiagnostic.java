@@ -1,0 +1,134 @@
+package io.systole.control.diagnosis;
+
+import io.systole.control.status.NextStep;
+import io.systole.control.view.FenceDevices;
+import io.systole.control.view.Snapshot;
+import io.systole.model.Interval;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.Observation;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Remedies;
+import io.systole.simulator.remedy.Remedy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// When the network between two hosts fails, both keep the quorum and fence the other. Without a delay both go off.
+final class FenceRaceDiagnostic {
+    private static final String BASE = "pcmk_delay_base";
+    private static final String RANDOM = "pcmk_delay_max";
+    private static final Duration DELAY = Duration.ofSeconds(15);
+
+    /// They switch nothing off, or have a single winner.
+    private static final List<String> HARMLESS =
+            List.of("fence_scsi", "fence_mpath", "fence_kdump", "fence_watchdog");
+
+    private final Snapshot cluster;
+
+    private FenceRaceDiagnostic(Snapshot cluster) {
+        this.cluster = cluster;
+    }
+
+    static Optional<Finding> in(Snapshot cluster, Advisor advisor) {
+        if (cluster.clusterNodes().size() != 2
+                || !cluster.observe().isFencingEnabled()
+                || cluster.votes().filter(it -> it.device() > 0 || it.tieBreaker()).isPresent())
+            return Optional.empty();
+        return new FenceRaceDiagnostic(cluster).finding(advisor);
+    }
+
+    private Optional<Finding> finding(Advisor advisor) {
+        var hosts = new ArrayList<>(cluster.clusterNodes());
+        hosts.sort(Comparator.comparingInt(it -> -cluster.observe().runningOn(it).size()));
+        NodeName busy = hosts.getFirst();
+        NodeName other = hosts.getLast();
+        if (devices(busy).isEmpty()
+                || devices(other).isEmpty()
+                || !delay(busy).equals(delay(other))
+                || hosts.stream().anyMatch(this::hasRandomDelay)
+                || hasPriorityDelay()) return Optional.empty();
+        String device = devices(busy).getFirst();
+        Function<Remedies, Stream<Remedy>> change =
+                devices(other).contains(device)
+                        ? it ->
+                                it.fenceParameter(
+                                        device, RANDOM, text(delay(busy, BASE).plus(DELAY)))
+                        : delay(other, BASE).isPositive()
+                                ? it -> it.fenceParameter(devices(other).getFirst(), BASE, "0")
+                                : it -> it.fenceParameter(device, BASE, text(DELAY));
+        return Optional.of(
+                Finding.danger(
+                        "%s may fence each other at once: %s."
+                                .formatted(
+                                        NameList.and(cluster.clusterNodes()),
+                                        delay(busy).isZero()
+                                                ? "no fence device has a delay"
+                                                : "their fence devices have the same delay"),
+                        "When the network between them fails, both may be switched off, with all their VMs. A delay lets one win."
+                                + (cluster.votes().isEmpty()
+                                        ? " With a quorum device, which the CIB does not show, none is needed."
+                                        : ""),
+                        NextStep.checked(() -> advisor.check(change))));
+    }
+
+    private List<String> devices(NodeName host) {
+        return FenceDevices.reaching(cluster.document(), host).stream()
+                .filter(it ->
+                        cluster.observe()
+                                .agent(it)
+                                .filter(agent -> HARMLESS.contains(agent.type()))
+                                .isEmpty())
+                .toList();
+    }
+
+    private static String text(Duration delay) {
+        return delay.toSeconds() + "s";
+    }
+
+    /// The maximum includes the base.
+    private boolean hasRandomDelay(NodeName host) {
+        return delay(host, RANDOM).compareTo(delay(host, BASE)) > 0;
+    }
+
+    /// Pacemaker's own, and that of the agent.
+    private Duration delay(NodeName host) {
+        return delay(host, BASE).plus(delay(host, "delay"));
+    }
+
+    private Duration delay(NodeName host, String parameter) {
+        return devices(host).stream()
+                .flatMap(it -> FenceDevices.parameter(cluster.document(), it, parameter).stream())
+                .map(it -> durationFor(host, it))
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /// @param value a time, or one for each host: `n1:0s;n2:10s`
+    private static Duration durationFor(NodeName host, String value) {
+        return Stream.of(value.split("[;\\s]+"))
+                .map(it -> it.split(":", 2))
+                .filter(it -> it.length == 1 || host.isSame(it[0]))
+                .flatMap(it -> Interval.parse(it[it.length - 1]).stream())
+                .map(Interval::toDuration)
+                .findFirst()
+                .orElse(Duration.ZERO);
+    }
+
+    /// It delays only the fencing of the host whose resources have the higher priority.
+    private boolean hasPriorityDelay() {
+        Observation state = cluster.observe();
+        return state.option("priority-fencing-delay")
+                        .flatMap(Interval::parse)
+                        .filter(it -> it.toDuration().isPositive())
+                        .isPresent()
+                && state.resources().stream()
+                        .anyMatch(it ->
+                                state.metaAttribute(it, "priority")
+                                        .filter(value -> !value.equals("0"))
+                                        .isPresent());
+    }
+}

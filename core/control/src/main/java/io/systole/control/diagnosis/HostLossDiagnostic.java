@@ -1,0 +1,106 @@
+package io.systole.control.diagnosis;
+
+import io.systole.control.diagnosis.Finding.Severity;
+import io.systole.control.edit.Drain;
+import io.systole.control.status.DomainRisk;
+import io.systole.control.status.HostStatus;
+import io.systole.control.status.NextStep;
+import io.systole.control.status.Protection;
+import io.systole.control.status.Protection.Level;
+import io.systole.control.text.AuditProblem;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.audit.Audit;
+import io.systole.simulator.audit.AuditFinding;
+import io.systole.simulator.audit.EventImpact;
+import io.systole.simulator.audit.HostScenario;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Whether the cluster can lose a host now.
+final class HostLossDiagnostic {
+    private HostLossDiagnostic() {}
+
+    static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
+        Protection protection = cluster.status().protection();
+        var drained =
+                cluster.snapshot().hosts().stream()
+                        .filter(it -> Drain.isOn(cluster.document(), it))
+                        .toList();
+        NextStep progress = NextStep.Known.MAINTENANCE_STATUS.with();
+        // After a drain, that host comes back first. A maintenance run sees to that itself.
+        Optional<NextStep> undrain =
+                protection
+                        .command()
+                        .filter(_ -> protection.level() == Level.IN_MAINTENANCE)
+                        .map(_ ->
+                                protection.command().equals(progress.command())
+                                        ? progress
+                                        : NextStep.undrain(cluster.snapshot(), drained));
+        var homeless = homeless(cluster);
+        var unpromoted =
+                cluster.audit().stream()
+                        .flatMap(it -> it.findings().stream())
+                        .filter(it -> it.effect() == AuditFinding.Effect.UNPROMOTED)
+                        .toList();
+        AuditProblem.of(unpromoted)
+                .forEach(it -> found.accept(DrainDiagnostic.finding(Severity.DANGER, it)));
+        boolean isAtRisk =
+                protection.level() == Level.AT_RISK || protection.level() == Level.UNPROTECTED;
+        boolean isLastHost =
+                protection.level() == Level.IN_MAINTENANCE && protection.mayLose().isEmpty();
+        // The audit reports the same of all hosts.
+        if ((isAtRisk || isLastHost)
+                && homeless.isEmpty()
+                && unpromoted.isEmpty()
+                && !DomainRisk.isTheOnlyOne(cluster.status())
+                && cluster.dangers().present().isEmpty())
+            found.accept(
+                    new Finding(
+                            isAtRisk ? Severity.DANGER : Severity.WARNING,
+                            "The cluster is not protected: " + protection.reason() + ".",
+                            "If another host fails now, VMs may stay down."
+                                    + protection.remedy().map(it -> " " + it).orElse(""),
+                            undrain.orElse(NextStep.NONE)));
+        homeless.forEach((resources, hosts) ->
+                found.accept(
+                        Finding.danger(
+                                "If %s is lost, %s will stay down."
+                                        .formatted(NameList.or(hosts), NameList.and(resources)),
+                                "No other host is allowed to run it and its dependencies, or has the capacity.",
+                                undrain.orElseGet(() ->
+                                        NextStep.Known.WHY_NOT.with(
+                                                resources.getFirst(),
+                                                other(cluster, hosts.getFirst()))))));
+    }
+
+    /// What stays down, with the hosts whose loss causes that.
+    private static Map<List<String>, List<NodeName>> homeless(DiagnosisContext cluster) {
+        var homeless = new LinkedHashMap<List<String>, List<NodeName>>();
+        for (Audit audit : cluster.audit().stream().toList())
+            for (EventImpact trial : audit.trials(HostScenario.LOST, cluster.status().policy())) {
+                List<String> resources =
+                        trial.surprises().stream()
+                                .filter(outage -> outage.to().isEmpty())
+                                .map(Outage::resource)
+                                .toList();
+                if (!resources.isEmpty())
+                    homeless.computeIfAbsent(resources, _ -> new ArrayList<>()).add(trial.host());
+            }
+        return homeless;
+    }
+
+    private static String other(DiagnosisContext cluster, NodeName lost) {
+        return cluster.status().hosts().stream()
+                .map(HostStatus::name)
+                .filter(host -> !host.equals(lost))
+                .findFirst()
+                .map(NodeName::value)
+                .orElse("HOST");
+    }
+}

@@ -1,0 +1,73 @@
+package io.systole.control.diagnosis;
+
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.Drain;
+import io.systole.control.load.ClusterLoad;
+import io.systole.control.load.LoadLimits;
+import io.systole.control.report.LoadReport;
+import io.systole.control.report.TaskFailure;
+import io.systole.control.status.NextStep;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Whether the load is known, and balancing has any room to work with.
+final class LoadDiagnostic {
+    private LoadDiagnostic() {}
+
+    static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
+        missingReports(cluster, found);
+        ClusterLoad loads =
+                ClusterLoad.of(cluster.snapshot()).only(it -> !Drain.isOn(cluster.document(), it));
+        LoadLimits limits = LoadLimits.of(cluster.snapshot());
+        var full = loads.hosts().keySet().stream().filter(it -> loads.isFull(it, limits)).toList();
+        if (full.isEmpty()) return;
+        found.accept(
+                full.size() == loads.hosts().size()
+                        ? new Finding(
+                                Finding.Severity.WARNING,
+                                "All hosts are full, by their measured load.",
+                                "No migration can relieve one. Add a host, or stop VMs.")
+                        : Finding.advice(
+                                "Full by measured load: %s.".formatted(NameList.and(full)),
+                                "The VMs there may lack CPU time or memory.",
+                                NextStep.Known.BALANCE_PLAN.with()));
+    }
+
+    /// The hosts of which a finding says that `systoled` has no load report, or an old one.
+    static List<NodeName> silentHosts(DiagnosisContext cluster) {
+        var hosts = new ArrayList<>(withoutReport(cluster));
+        for (TaskFailure failure : cluster.status().failures())
+            if (!cluster.snapshot().reports().failures().contains(failure))
+                failure.host().ifPresent(hosts::add);
+        return hosts;
+    }
+
+    /// Without any report this is a saved or simulated cluster.
+    private static List<NodeName> withoutReport(DiagnosisContext cluster) {
+        var reporting =
+                cluster.snapshot().reports().checks().loads().stream()
+                        .map(LoadReport::host)
+                        .toList();
+        if (reporting.isEmpty()) return List.of();
+        var failing =
+                cluster.status().failures().stream().flatMap(it -> it.host().stream()).toList();
+        return cluster.snapshot().clusterNodes().stream()
+                .filter(it -> CibValues.isOnline(cluster.document(), it))
+                .filter(it -> !reporting.contains(it) && !failing.contains(it))
+                .toList();
+    }
+
+    private static void missingReports(DiagnosisContext cluster, Consumer<Finding> found) {
+        List<NodeName> missing = withoutReport(cluster);
+        if (!missing.isEmpty())
+            found.accept(
+                    Finding.advice(
+                            "There is no report from systoled on %s."
+                                    .formatted(NameList.and(missing)),
+                            "Without it, migrations are not checked or supervised there, and the load is unknown.",
+                            NextStep.Known.DAEMON_STATUS.with(missing.getFirst())));
+    }
+}

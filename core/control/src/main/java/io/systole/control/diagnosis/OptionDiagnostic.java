@@ -1,0 +1,72 @@
+package io.systole.control.diagnosis;
+
+import io.systole.control.quorum.QuorumLoss;
+import io.systole.control.quorum.Votes;
+import io.systole.model.LenientParser;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/// Cluster options that hurt one day.
+final class OptionDiagnostic {
+    private OptionDiagnostic() {}
+
+    static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
+        if (isTrue(cluster, "stop-all-resources"))
+            found.accept(
+                    Finding.danger(
+                            "The option stop-all-resources is set.",
+                            "It keeps everything stopped.",
+                            cluster.checked(it -> it.withoutOption("stop-all-resources"))));
+        quorum(cluster, found);
+    }
+
+    private static void quorum(DiagnosisContext cluster, Consumer<Finding> found) {
+        String quorum =
+                cluster.snapshot()
+                        .observe()
+                        .option("no-quorum-policy")
+                        .orElse("stop")
+                        .toLowerCase(Locale.ROOT);
+        if (cluster.snapshot().quorumLoss() == QuorumLoss.RESET)
+            quorumWithWatchdog(cluster, quorum, found);
+        else if (quorum.equals("ignore"))
+            found.accept(
+                    Finding.danger(
+                            "The cluster ignores the loss of its quorum.",
+                            "When the network splits, each part starts the VMs of the other.",
+                            cluster.checked(it -> it.option("no-quorum-policy", "freeze"))));
+        else if (!quorum.equals("freeze")
+                && cluster.status().quorum()
+                && cluster.snapshot().clusterNodes().size() > 2)
+            found.accept(
+                    Finding.advice(
+                            "VMs are stopped when the cluster loses its quorum (no-quorum-policy=%s)."
+                                    .formatted(quorum),
+                            "With freeze, the VMs on the remaining hosts keep running.",
+                            cluster.checked(it -> it.option("no-quorum-policy", "freeze"))));
+    }
+
+    private static void quorumWithWatchdog(
+            DiagnosisContext cluster, String policy, Consumer<Finding> found) {
+        if (cluster.snapshot().votes().filter(Votes::isTwoNode).isPresent())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.DANGER,
+                            "SBD has no disk, and Corosync has two_node.",
+                            "When one host is lost or shut down, the other resets with all its VMs. Add a quorum device or an SBD disk."));
+        if (policy.equals("ignore") || policy.equals("freeze"))
+            found.accept(
+                    new Finding(
+                            policy.equals("ignore")
+                                    ? Finding.Severity.DANGER
+                                    : Finding.Severity.WARNING,
+                            "no-quorum-policy=%s keeps no VM running, because SBD has no disk."
+                                    .formatted(policy),
+                            "A host that loses the quorum resets with all its VMs.",
+                            cluster.checked(it -> it.withoutOption("no-quorum-policy"))));
+    }
+
+    private static boolean isTrue(DiagnosisContext cluster, String name) {
+        return cluster.snapshot().observe().option(name).filter(LenientParser::isTrue).isPresent();
+    }
+}

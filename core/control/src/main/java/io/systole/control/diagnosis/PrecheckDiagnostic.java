@@ -1,0 +1,58 @@
+package io.systole.control.diagnosis;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.MigrationRule;
+import io.systole.control.migration.PrecheckPolicy;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedPrecheck;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.ForcedMigrations;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// What the hosts have found against migrations, and what they have not checked.
+final class PrecheckDiagnostic {
+    /// Each takes a plan.
+    private static final int MAX_TRIALS = 50;
+
+    private PrecheckDiagnostic() {}
+
+    static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
+        Snapshot now = cluster.snapshot();
+        List<MigrationProblem> problems = now.reports().checks().problems();
+        problems.stream()
+                .limit(MAX_TRIALS)
+                .filter(it -> mayGoThere(now, it))
+                .forEach(it ->
+                        found.accept(
+                                new Finding(Finding.Severity.WARNING, it.sentence(), it.advice())));
+        if (problems.size() > MAX_TRIALS)
+            found.accept(
+                    new Finding(
+                            Finding.Severity.ADVICE,
+                            "%d more findings against migrations were not examined."
+                                    .formatted(problems.size() - MAX_TRIALS),
+                            "`systole drain HOST --plan` shows those that matter for a host."));
+        if (PrecheckPolicy.vms(now.cib()).isEmpty()) return;
+        // Storage that follows its VM is no fault, and a silent host has a finding of its own.
+        var silent = LoadDiagnostic.silentHosts(cluster);
+        var missed =
+                now.reports().checks().missed().stream()
+                        .filter(it -> it.reason() != MissedPrecheck.Reason.NOT_READY)
+                        .filter(it -> it.host().filter(silent::contains).isEmpty())
+                        .toList();
+        for (var warning : MissedPrecheck.warnings(missed))
+            found.accept(
+                    new Finding(Finding.Severity.ADVICE, warning.sentence(), warning.advice()));
+    }
+
+    /// A host from which the VM is banned needs none of its files.
+    private static boolean mayGoThere(Snapshot now, MigrationProblem problem) {
+        Element moved =
+                MigrationRule.begin(now.document(), problem.resource(), problem.host(), now.now());
+        Element forced = ForcedMigrations.overriding(now.with(moved), List.of(problem));
+        return now.with(forced).schedule().impact().live().stream()
+                .anyMatch(it ->
+                        it.resource().equals(problem.resource()) && it.to().equals(problem.host()));
+    }
+}

@@ -1,0 +1,93 @@
+package io.systole.control.diagnosis;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.control.status.HostStatus;
+import io.systole.control.status.MemoryShortage;
+import io.systole.control.status.NextStep;
+import io.systole.control.status.PlacedResource;
+import io.systole.simulator.remedy.Fix;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Whether the other hosts have the memory for the VMs of each host.
+final class RoomCheck {
+    private RoomCheck() {}
+
+    static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
+        List<HostStatus> hosts = cluster.status().hosts();
+        List<PlacedResource> machines = cluster.status().machines();
+        // If the scheduler counts memory, the loss of a host has been tried with it.
+        if (MemoryShortage.isPrevented(cluster.snapshot()) || machines.isEmpty()) return;
+        var needs = needs(cluster);
+        boolean hasCapacities =
+                hosts.stream().allMatch(it -> capacities(cluster, it).containsAll(needs));
+        Optional<Fix> fix =
+                hasCapacities
+                        ? cluster.advisor()
+                                .check(it -> it.option("placement-strategy", "balanced"))
+                                .filter(it -> it.consequences().interruptions().isEmpty())
+                        : Optional.empty();
+        NextStep next = NextStep.of(fix);
+        String how =
+                hasCapacities
+                        ? (fix.isEmpty()
+                                ? " Don't set it yet: the VMs would not fit the configured capacities, now or in a drain."
+                                : "")
+                        : " First give each host its capacity (the utilization %s), then set placement-strategy=balanced."
+                                .formatted(String.join(", ", needs));
+        List<MemoryShortage> shortages = MemoryShortage.of(cluster.snapshot(), hosts, machines);
+        for (MemoryShortage shortage : shortages)
+            found.accept(
+                    new Finding(
+                            Finding.Severity.DANGER,
+                            "The VMs of %s need %d MB, and the other hosts have %d MB free."
+                                    .formatted(shortage.host(), shortage.wanted(), shortage.free()),
+                            "If %s is lost or drained, they don't fit elsewhere. Without placement-strategy the scheduler overfills hosts.%s"
+                                    .formatted(shortage.host(), how),
+                            next));
+        if (!shortages.isEmpty()) return;
+        if (hosts.stream().anyMatch(it -> it.memory().isPresent()))
+            found.accept(
+                    new Finding(
+                            Finding.Severity.WARNING,
+                            "Utilization is configured, but has no effect without placement-strategy.",
+                            "The scheduler may start more VMs on a host than fit there." + how,
+                            next));
+        else
+            found.accept(
+                    new Finding(
+                            Finding.Severity.ADVICE,
+                            "The cluster does not know how much memory its hosts have.",
+                            "After a host failure it may start more VMs on another host than fit there. Each VM needs a utilization, too; VirtualDomain sets hv_memory itself."
+                                    + how,
+                            next));
+    }
+
+    /// The utilization attributes of the resources. With a placement strategy, a host that lacks one can't run them.
+    private static List<String> needs(DiagnosisContext cluster) {
+        var names =
+                CibValues.entries(cluster.document(), "resources")
+                        .flatMap(RoomCheck::utilization)
+                        .distinct()
+                        .sorted()
+                        .toList();
+        return names.isEmpty() ? List.of("hv_memory") : names;
+    }
+
+    private static Stream<String> utilization(Element owner) {
+        return owner.everything()
+                .filter(it -> it.is("utilization"))
+                .flatMap(it -> it.children("nvpair"))
+                .map(it -> it.attribute("name", ""));
+    }
+
+    private static List<String> capacities(DiagnosisContext cluster, HostStatus host) {
+        return CibValues.entries(cluster.document(), "nodes")
+                .filter(it -> host.name().isSame(it.attribute("uname", it.id())))
+                .flatMap(RoomCheck::utilization)
+                .toList();
+    }
+}

@@ -1,0 +1,41 @@
+package io.systole.control.diagnosis;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.control.status.NextStep;
+import io.systole.model.NodeName;
+import java.util.Optional;
+
+/// An exchange of the DC's scheduler that is under way, or was killed, as `switch-scheduler` notes it in a cluster option.
+public record UnfinishedExchange(NodeName host) {
+    public static final String OPTION = "systole-exchange";
+
+    /// @param note the option's value: the host, then what `maintenance-mode` was before
+    public static Optional<UnfinishedExchange> of(String note) {
+        return note.isBlank()
+                ? Optional.empty()
+                : Optional.of(new UnfinishedExchange(new NodeName(note.strip().split(" ", 2)[0])));
+    }
+
+    static Optional<UnfinishedExchange> in(Element document) {
+        return CibValues.option(document, OPTION).flatMap(UnfinishedExchange::of);
+    }
+
+    public String sentence() {
+        return "The exchange of the scheduler on %s is not finished.".formatted(host);
+    }
+
+    /// Only the host itself knows which attributes it must get back; one that is offline needs none.
+    public NextStep command(boolean isOnline) {
+        return isOnline
+                ? NextStep.Known.FINISH_EXCHANGE_ON.with(host)
+                : NextStep.Known.FINISH_EXCHANGE.with();
+    }
+
+    Finding finding(Element document) {
+        return Finding.danger(
+                sentence(),
+                "It keeps the cluster in maintenance mode, where nothing that fails is started again. Don't end the mode by hand: while the host's attributes are missing, resources would move.",
+                command(CibValues.isOnline(document, host)));
+    }
+}

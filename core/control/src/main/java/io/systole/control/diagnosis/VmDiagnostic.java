@@ -1,0 +1,344 @@
+package io.systole.control.diagnosis;
+
+import io.systole.cib.config.NameValue;
+import io.systole.cib.config.NameValueBlock;
+import io.systole.cib.config.OperationDefinition;
+import io.systole.cib.config.ResourceDefinition;
+import io.systole.cib.config.ResourceDefinition.GroupDefinition;
+import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
+import io.systole.cib.status.OperationHistories;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.report.VmFinding;
+import io.systole.control.status.NextStep;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.ServiceCheck;
+import io.systole.model.Interval;
+import io.systole.model.LenientParser;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import io.systole.model.PacemakerVersion;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.scheduler.migrationhistory.ServiceHealth;
+import io.systole.simulator.remedy.Fix;
+import io.systole.simulator.remedy.Goal;
+import io.systole.simulator.remedy.Remedies;
+import io.systole.simulator.remedy.Remedy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Settings of VMs that hurt one day.
+final class VmDiagnostic {
+
+    /// The default of Pacemaker.
+    private static final Duration USUAL_LIMIT = Duration.ofSeconds(20);
+
+    /// Each takes several plans.
+    private static final int MOST_TRIED = 5;
+
+    private final DiagnosisContext cluster;
+    private final PacemakerVersion pacemaker;
+    private final List<NameValueBlock> defaults;
+    private final List<PrimitiveDefinition> machines = new ArrayList<>();
+
+    private VmDiagnostic(DiagnosisContext cluster) {
+        this.cluster = cluster;
+        var configuration = cluster.snapshot().cib().configuration();
+        this.pacemaker = cluster.snapshot().cib().pacemaker();
+        this.defaults = configuration.resourceDefaults();
+        configuration.resources().forEach(this::collect);
+    }
+
+    private void collect(ResourceDefinition resource) {
+        switch (resource) {
+            case PrimitiveDefinition primitive -> {
+                if (primitive.agent().isVm(allowsMigration(primitive))) machines.add(primitive);
+            }
+            case GroupDefinition group -> group.members().forEach(this::collect);
+            case ResourceDefinition.CloneDefinition _, ResourceDefinition.BundleDefinition _ -> {}
+        }
+    }
+
+    static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
+        var check = new VmDiagnostic(cluster);
+        check.liveMigration(found);
+        check.migrationOptions(found);
+        check.stickiness(found);
+        check.management(found);
+        check.changes(found);
+        check.migrationChecks(found);
+        check.emptyMigrationChecks(found);
+        check.serviceChecks(found);
+        for (PrimitiveDefinition machine : check.machines) check.timeLimit(machine, found);
+    }
+
+    private List<String> those(Predicate<PrimitiveDefinition> which) {
+        return machines.stream().filter(which).map(PrimitiveDefinition::id).toList();
+    }
+
+    private Optional<String> setting(PrimitiveDefinition machine, String name) {
+        return Stream.of(machine.metaAttributes(), defaults)
+                .flatMap(List::stream)
+                .flatMap(block -> block.pairs().stream())
+                .filter(pair -> pair.name().equals(name))
+                .map(NameValue::value)
+                .findFirst();
+    }
+
+    private boolean allowsMigration(PrimitiveDefinition machine) {
+        return setting(machine, "allow-migrate").filter(LenientParser::isTrue).isPresent();
+    }
+
+    /// Not for a VM that could not migrate anyway, such as one on a file system that only one host mounts.
+    private void liveMigration(Consumer<Finding> found) {
+        var cold = new ArrayList<>(those(machine -> !allowsMigration(machine)));
+        for (VmFinding it : cluster.snapshot().reports().checks().findings())
+            if (it.kind() == VmFinding.Kind.CANNOT_MIGRATE) cold.remove(it.resource());
+        var helped = new ArrayList<String>();
+        var fixes = new ArrayList<Fix>();
+        for (String vm : cold.stream().limit(MOST_TRIED).toList()) {
+            // It may depend on an earlier one.
+            helped.add(vm);
+            allowMigration(vm, helped)
+                    .ifPresentOrElse(
+                            fixes::add,
+                            () -> {
+                                helped.remove(vm);
+                                cold.remove(vm);
+                            });
+        }
+        Optional<Fix> fix = fixes.stream().findFirst();
+        if (fix.isPresent())
+            found.accept(
+                    Finding.warning(
+                            "%s may not migrate live (allow-migrate is not set)."
+                                    .formatted(NameList.and(cold)),
+                            "A drain stops it and starts it elsewhere." + others(cold),
+                            NextStep.checked(() -> fix)));
+    }
+
+    private Optional<Fix> allowMigration(String vm, List<String> all) {
+        Function<Remedies, Stream<Remedy>> change =
+                it -> all.stream().flatMap(each -> it.meta(each, "allow-migrate", "true"));
+        var hosts = ActiveOnHost.hosts(cluster.document(), vm);
+        return hosts.isEmpty()
+                ? cluster.advisor().check(change)
+                : cluster.advisor()
+                        .supposingDrain(hosts.getFirst())
+                        .check(new Goal.Spared(vm, hosts.getFirst()), change);
+    }
+
+    /// No command is offered, because a changed parameter may restart the VM.
+    private void migrationOptions(Consumer<Finding> found) {
+        String remedy =
+                " Remove that option at the VM's next downtime: a changed parameter may restart it.";
+        List<String> postCopy = those(machine -> hasMigrationOption(machine, "postcopy"));
+        if (!postCopy.isEmpty())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.WARNING,
+                            "A fault during a migration can lose %s (post-copy in migrate_options)."
+                                    .formatted(NameList.and(postCopy)),
+                            "After the switch to post-copy neither host has the guest's whole memory."
+                                    + remedy));
+        List<String> peerToPeer = those(machine -> hasMigrationOption(machine, "--p2p"));
+        if (!peerToPeer.isEmpty())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.ADVICE,
+                            "A migration of %s can outlive its timeout (--p2p in migrate_options)."
+                                    .formatted(NameList.and(peerToPeer)),
+                            "libvirt keeps copying after the agent has been killed. With the policy continuity, Systole then waits and probes again; otherwise the VM is restarted."
+                                    + remedy));
+    }
+
+    private static boolean hasMigrationOption(PrimitiveDefinition machine, String text) {
+        return machine.instanceAttributes().stream()
+                .flatMap(block -> block.pairs().stream())
+                .anyMatch(pair ->
+                        pair.name().equals("migrate_options") && pair.value().contains(text));
+    }
+
+    private void stickiness(Consumer<Finding> found) {
+        List<String> loose =
+                those(machine ->
+                        setting(machine, "resource-stickiness")
+                                .filter(value -> !value.equals("0"))
+                                .isEmpty());
+        if (!loose.isEmpty())
+            found.accept(
+                    Finding.warning(
+                            "Nothing keeps %s on the current host (resource-stickiness is 0)."
+                                    .formatted(NameList.and(loose)),
+                            "VMs move whenever a host returns, just to even out their number."
+                                    + others(loose),
+                            command(loose, "resource-stickiness", "100")));
+    }
+
+    private void changes(Consumer<Finding> found) {
+        if (cluster.snapshot().policy() == Policy.PACEMAKER) return;
+        List<String> ineffective =
+                those(machine ->
+                        overwritesDefinition(machine)
+                                && setting(machine, "on-change")
+                                        .filter("keep"::equalsIgnoreCase)
+                                        .isPresent());
+        if (!ineffective.isEmpty())
+            found.accept(
+                    Finding.warning(
+                            "on-change=keep has no effect on %s: a changed parameter reboots the VM."
+                                    .formatted(NameList.and(ineffective)),
+                            "With save_config_on_stop or sync_config_on_stop, checking a new config file would overwrite it."
+                                    + others(ineffective),
+                            command(ineffective, "on-change", "restart")));
+        List<String> undecided =
+                those(machine ->
+                        setting(machine, "on-change").isEmpty() && !overwritesDefinition(machine));
+        if (!undecided.isEmpty())
+            found.accept(
+                    Finding.advice(
+                            "Any change of a parameter reboots %s (on-change is not set)."
+                                    .formatted(NameList.and(undecided)),
+                            "With on-change=keep a VM keeps running if its host finds it with the new parameters; on-change=restart silences this suggestion."
+                                    + others(undecided),
+                            command(undecided, "on-change", "keep")));
+    }
+
+    private static boolean overwritesDefinition(PrimitiveDefinition machine) {
+        return machine.instanceAttributes().stream()
+                .flatMap(block -> block.pairs().stream())
+                .anyMatch(pair ->
+                        machine.agent().overwritesDefinition(Map.of(pair.name(), pair.value())));
+    }
+
+    private void migrationChecks(Consumer<Finding> found) {
+        if (pacemaker.recordsMigrationsSeparately()) return;
+        List<String> ineffective =
+                those(machine ->
+                        setting(machine, "migration-check")
+                                .filter(level -> !level.equals("0"))
+                                .isPresent());
+        if (!ineffective.isEmpty())
+            found.accept(
+                    Finding.warning(
+                            "migration-check has no effect on %s."
+                                    .formatted(NameList.and(ineffective)),
+                            "It needs Pacemaker 2.1.5 or later. Upgrade Pacemaker, or turn the check off."
+                                    + others(ineffective),
+                            command(ineffective, "migration-check", "0")));
+    }
+
+    /// The agents ignore the level of a monitor. Only their scripts see it.
+    private void emptyMigrationChecks(Consumer<Finding> found) {
+        if (!pacemaker.recordsMigrationsSeparately()) return;
+        Snapshot now = cluster.snapshot();
+        List<String> empty =
+                those(machine ->
+                        setting(machine, "migration-check")
+                                        .filter(level -> !level.equals("0"))
+                                        .isPresent()
+                                && now.hosts().stream()
+                                        .allMatch(host ->
+                                                now.observe()
+                                                        .parameters(machine.id(), host)
+                                                        .getOrDefault("monitor_scripts", "")
+                                                        .isBlank()));
+        if (!empty.isEmpty())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.WARNING,
+                            "migration-check checks nothing for %s (monitor_scripts is not set)."
+                                    .formatted(NameList.and(empty)),
+                            "The agent passes even a paused guest. `systole check` sets up a check of its service."));
+    }
+
+    private void serviceChecks(Consumer<Finding> found) {
+        List<String> checked = those(machine -> setting(machine, ServiceHealth.CHECK).isPresent());
+        for (String vm : checked)
+            ServiceCheck.of(cluster.document(), vm)
+                    .flatMap(it -> it.obstacle(cluster.snapshot(), vm))
+                    .ifPresent(it ->
+                            found.accept(
+                                    new Finding(
+                                            Finding.Severity.WARNING,
+                                            "The check of %s does not work.".formatted(vm),
+                                            it)));
+        List<NodeName> silent =
+                checked.isEmpty() ? List.of() : ServiceCheck.hostsInDoubt(cluster.snapshot());
+        if (!silent.isEmpty())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.WARNING,
+                            "The script that checks %s may be missing on %s, where systoled has not reported."
+                                    .formatted(NameList.and(checked), NameList.and(silent)),
+                            "Without %s the VM's monitor fails there. Install Systole's package."
+                                    .formatted(ServiceCheck.SCRIPT)));
+    }
+
+    private void management(Consumer<Finding> found) {
+        for (PrimitiveDefinition machine : machines)
+            if (!ResourceSettings.isManaged(cluster.document(), machine.id()))
+                found.accept(
+                        Finding.warning(
+                                "The cluster only observes %s (is-managed=false)."
+                                        .formatted(machine.id()),
+                                "It is not started again when it fails.",
+                                cluster.checked(
+                                        it -> it.meta(machine.id(), "is-managed", "true"))));
+    }
+
+    private NextStep command(List<String> resources, String name, String value) {
+        return cluster.checked(it -> it.meta(resources.getFirst(), name, value));
+    }
+
+    static String others(List<String> resources) {
+        return resources.size() == 1
+                ? ""
+                : " The command is for %s; the others need the same."
+                        .formatted(resources.getFirst());
+    }
+
+    // ---- The time limit of live migrations.
+
+    private void timeLimit(PrimitiveDefinition machine, Consumer<Finding> found) {
+        Duration took = lastMigration(machine.id());
+        Optional<OperationDefinition> operation =
+                machine.operations().stream()
+                        .filter(it -> it.attribute("name", "").equals("migrate_to"))
+                        .findFirst();
+        Duration limit =
+                operation
+                        .flatMap(it -> it.attribute("timeout"))
+                        .flatMap(Interval::parse)
+                        .map(Interval::toDuration)
+                        .orElse(USUAL_LIMIT);
+        if (took.multipliedBy(3).compareTo(limit.multipliedBy(2)) <= 0) return;
+        String id =
+                operation.map(it -> it.attribute("id", "")).orElse(machine.id() + "-migrate_to");
+        found.accept(
+                Finding.warning(
+                        "The last live migration of %s took %d s, and its timeout is %d s."
+                                .formatted(machine.id(), took.toSeconds(), limit.toSeconds()),
+                        "Pacemaker's own scheduler stops a VM that has not migrated in time. With the policy continuity, Systole extends the timeout itself.",
+                        cluster.checked(it ->
+                                it.timeout(
+                                        machine.id(), Task.MIGRATE_TO, id, took.multipliedBy(4)))));
+    }
+
+    private Duration lastMigration(String machine) {
+        return new OperationHistories(cluster.snapshot().cib().status())
+                .migrations(machine).stream()
+                        .filter(it -> it.isDeparture() && it.entry().succeeded())
+                        .map(it -> it.entry().duration())
+                        .max(Duration::compareTo)
+                        .orElse(Duration.ZERO);
+    }
+}

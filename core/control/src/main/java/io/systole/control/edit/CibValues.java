@@ -1,0 +1,278 @@
+package io.systole.control.edit;
+
+import io.systole.cib.config.RemoteNodes;
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Reads and changes single values of a CIB.
+public final class CibValues {
+    /// The cluster option with the reason for the latest change that concerns no single host or resource.
+    public static final String REASON = "systole-reason";
+
+    private CibValues() {}
+
+    // ---- The whole document.
+
+    public static Element withStatus(Element document, Element status) {
+        return TreeEdit.without(document, child -> child.is("status")).adding(status);
+    }
+
+    /// Whether both documents have the same configuration.
+    public static boolean isSame(Element one, Element other) {
+        return one.child("configuration").isPresent()
+                && other.child("configuration").isPresent()
+                && TreeEdit.same(
+                        one.child("configuration").get(), other.child("configuration").get());
+    }
+
+    /// The value of a cluster option, as written.
+    public static Optional<String> option(Element document, String name) {
+        return document
+                .child("configuration")
+                .flatMap(configuration -> configuration.child("crm_config"))
+                .stream()
+                .flatMap(Element::everything)
+                .filter(pair -> pair.is("nvpair") && pair.attribute("name", "").equals(name))
+                .flatMap(pair -> pair.attribute("value").stream())
+                .findFirst();
+    }
+
+    public static Element withOption(Element document, String name, String value) {
+        return changingSection(
+                document,
+                "crm_config",
+                options ->
+                        TreeEdit.child(
+                                options,
+                                block -> block.is("cluster_property_set"),
+                                Element.of("cluster_property_set", "id", "cib-bootstrap-options"),
+                                block -> TreeEdit.pair(block, name, value)));
+    }
+
+    public static Element changingConstraints(Element document, UnaryOperator<Element> change) {
+        return changingSection(document, "constraints", change);
+    }
+
+    /// Turns texts into ids that neither the configuration nor an earlier result has.
+    public static UnaryOperator<String> unusedIds(Element document) {
+        var taken = new HashSet<String>();
+        document.child("configuration").ifPresent(all -> all.visit(it -> taken.add(it.id())));
+        return text -> {
+            String id = TreeEdit.id(text);
+            for (int number = 2; !taken.add(id); number++) id = TreeEdit.id(text) + "-" + number;
+            return id;
+        };
+    }
+
+    // ---- Hosts.
+
+    /// Names and ids of the cluster nodes and remote nodes.
+    public static SequencedMap<NodeName, String> hosts(Element document) {
+        var hosts = clusterNodes(document);
+        RemoteNodes.in(document).forEach(it -> hosts.putIfAbsent(it, it.value()));
+        return hosts;
+    }
+
+    public static boolean isRemote(Element document, NodeName host) {
+        return RemoteNodes.in(document).contains(host);
+    }
+
+    /// The same for the hosts that run Corosync, and so have a vote.
+    public static SequencedMap<NodeName, String> clusterNodes(Element document) {
+        var hosts = new LinkedHashMap<NodeName, String>();
+        document.child("configuration")
+                .flatMap(configuration -> configuration.child("nodes"))
+                .ifPresent(nodes ->
+                        nodes.children("node")
+                                .filter(node -> !node.attribute("type", "").equals("remote"))
+                                .forEach(node ->
+                                        hosts.put(
+                                                new NodeName(node.attribute("uname", node.id())),
+                                                node.id())));
+        return hosts;
+    }
+
+    /// The host whose controller coordinates the cluster (DC), or did when there was one last.
+    public static Optional<NodeName> coordinator(Element document) {
+        String id = document.attribute("dc-uuid", "");
+        return clusterNodes(document).entrySet().stream()
+                .filter(host -> host.getValue().equals(id))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    static Optional<Element> node(Element document, NodeName host) {
+        return entries(document, "nodes")
+                .filter(it -> it.is("node"))
+                .filter(node -> host.isSame(node.attribute("uname", node.id())))
+                .findFirst();
+    }
+
+    public static Optional<Element> nodeState(Element document, NodeName host) {
+        return document.child("status").stream()
+                .flatMap(status -> status.children("node_state"))
+                .filter(state -> host.isSame(state.attribute("uname", "")))
+                .findFirst();
+    }
+
+    /// Newer versions of Pacemaker write a time instead of `true` and `online`. A remote node has no controller, and in a
+    /// simulated CIB no membership either.
+    public static boolean isOnline(Element document, NodeName host) {
+        return nodeState(document, host)
+                .filter(state ->
+                        state.attribute("crmd")
+                                .map(it -> isSet(it) && isSet(state.attribute("in_ccm", "")))
+                                .orElseGet(() ->
+                                        isSet(state.attribute("in_ccm", "true"))
+                                                && isRemote(document, host)))
+                .isPresent();
+    }
+
+    /// Corosync runs there, with or without Pacemaker.
+    public static boolean isMember(Element document, NodeName host) {
+        return nodeState(document, host)
+                .filter(state -> isSet(state.attribute("in_ccm", "")))
+                .isPresent();
+    }
+
+    /// Pacemaker has been told to end there.
+    public static boolean isShuttingDown(Element document, NodeName host) {
+        return nodeState(document, host).stream()
+                .flatMap(state -> state.children("transient_attributes"))
+                .flatMap(Element::everything)
+                .anyMatch(pair ->
+                        pair.attribute("name", "").equals("shutdown")
+                                && isSet(pair.attribute("value", "")));
+    }
+
+    /// Right after the start of Pacemaker no host is online, not even this one: the CIB is still an old copy from disk.
+    public static boolean isAnyHostOnline(Element document) {
+        return clusterNodes(document).keySet().stream().anyMatch(host -> isOnline(document, host));
+    }
+
+    /// It is online, and the coordinator counts on it: before, nothing can be brought there.
+    public static boolean hasJoined(Element document, NodeName host) {
+        return isOnline(document, host)
+                && nodeState(document, host)
+                        .filter(state ->
+                                state.attribute("join", "").equals("member")
+                                        || isRemote(document, host))
+                        .isPresent();
+    }
+
+    private static boolean isSet(String value) {
+        return value.equals("online")
+                || LenientParser.isTrue(value)
+                || LenientParser.integer(value).orElse(0) > 0;
+    }
+
+    /// Whether the node has left the cluster in an orderly way, or was fenced.
+    public static boolean hasLeft(Element document, NodeName host) {
+        if (isOnline(document, host)) return false;
+        return isRemote(document, host)
+                ? ActiveOnHost.on(document, host).isEmpty()
+                : nodeState(document, host)
+                        .filter(state -> state.attribute("expected", "").equals("down"))
+                        .isPresent();
+    }
+
+    // ---- Permanent node attributes.
+
+    public static Optional<String> attribute(Element document, NodeName host, String name) {
+        return node(document, host).stream()
+                .flatMap(node -> node.children("instance_attributes"))
+                .flatMap(block -> block.children("nvpair"))
+                .filter(pair -> pair.attribute("name", "").equals(name))
+                .flatMap(pair -> pair.attribute("value").stream())
+                .findFirst();
+    }
+
+    public static Element withAttribute(
+            Element document, NodeName host, String name, String value) {
+        // A remote node has an entry only once it has a permanent attribute.
+        Element listed =
+                node(document, host).isPresent() || !isRemote(document, host)
+                        ? document
+                        : changingSection(
+                                document,
+                                "nodes",
+                                it ->
+                                        it.adding(
+                                                Element.of(
+                                                                "node",
+                                                                "id",
+                                                                host.value(),
+                                                                "uname",
+                                                                host.value())
+                                                        .with("type", "remote")));
+        return changingNode(
+                listed,
+                host,
+                node ->
+                        TreeEdit.child(
+                                node,
+                                CibValues::appliesAlways,
+                                Element.of(
+                                        "instance_attributes",
+                                        "id",
+                                        TreeEdit.id("nodes-" + node.id())),
+                                block -> TreeEdit.pair(block, name, value)));
+    }
+
+    public static Element withoutAttribute(Element document, NodeName host, String name) {
+        return changingNode(
+                document,
+                host,
+                node ->
+                        TreeEdit.existingChild(
+                                node,
+                                CibValues::appliesAlways,
+                                block -> TreeEdit.withoutPair(block, name)));
+    }
+
+    /// Also removes a block that this leaves empty.
+    public static Element withoutTraceOf(Element document, NodeName host, String name) {
+        return changingNode(
+                withoutAttribute(document, host, name),
+                host,
+                node -> TreeEdit.without(node, it -> appliesAlways(it) && it.children().isEmpty()));
+    }
+
+    /// A block with a rule may apply only at times.
+    private static boolean appliesAlways(Element block) {
+        return block.is("instance_attributes") && block.child("rule").isEmpty();
+    }
+
+    private static Element changingNode(
+            Element document, NodeName host, UnaryOperator<Element> change) {
+        return changingSection(
+                document,
+                "nodes",
+                nodes ->
+                        TreeEdit.existingChild(
+                                nodes,
+                                node -> host.isSame(node.attribute("uname", node.id())),
+                                change));
+    }
+
+    /// The elements in a section of the configuration.
+    public static Stream<Element> entries(Element document, String section) {
+        return document.child("configuration").flatMap(it -> it.child(section)).stream()
+                .flatMap(it -> it.children().stream());
+    }
+
+    public static Element changingSection(
+            Element document, String section, UnaryOperator<Element> change) {
+        return document.changingChild(
+                "configuration", configuration -> configuration.changingChild(section, change));
+    }
+}

@@ -1,0 +1,42 @@
+package io.systole.control.edit;
+
+import io.systole.cib.document.Element;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.Optional;
+
+/// An operator's request to move a resource to a host once. Nothing is left of it in the configuration
+/// afterwards.
+public final class MigrationRule {
+    private MigrationRule() {}
+
+    public static Element begin(Element document, String resource, NodeName target, Instant now) {
+        return TemporaryRule.added(document, resource, target, now);
+    }
+
+    /// Removes the request, whether or not the resource has arrived.
+    public static Element end(Element document, String resource) {
+        return TemporaryRule.removed(document, resource);
+    }
+
+    public static boolean isThere(Element document, String resource, NodeName host) {
+        return Drain.movableOn(document, host).contains(resource);
+    }
+
+    /// Whether a request moves the primitive, or its group, to that host.
+    public static boolean isRequested(Element document, String primitive, NodeName host) {
+        return TemporaryRule.resources(document).stream()
+                .filter(it -> TemporaryRule.target(document, it).equals(Optional.of(host)))
+                .anyMatch(it -> ResourceSettings.primitives(document, it).contains(primitive));
+    }
+
+    /// Whether the request is still in the configuration.
+    public static boolean isUnderWay(Element document, String resource) {
+        return TemporaryRule.target(document, resource).isPresent();
+    }
+
+    /// The host to which a request moves the resource.
+    public static Optional<NodeName> target(Element document, String resource) {
+        return TemporaryRule.target(document, resource);
+    }
+}

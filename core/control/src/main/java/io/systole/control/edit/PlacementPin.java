@@ -1,0 +1,157 @@
+package io.systole.control.edit;
+
+import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import io.systole.control.edit.LocationRule.Ids;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+
+/// A lasting wish of an operator about the place of a resource.
+///
+/// It is a constraint as `crm_resource --move` and `--ban` make it, so all tools know it.
+///
+/// @param until when it ends by itself
+public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
+    public enum Kind {
+        /// It runs there if it can.
+        PIN,
+        /// It does not run there.
+        AVOID
+    }
+
+    private static final String PIN = RequestedLocation.PREFER;
+    private static final String BAN = RequestedLocation.BAN;
+
+    /// `web is pinned to xen2 until 2026-01-05T09:00:00Z`
+    public String describe(String resource) {
+        String what =
+                switch (kind) {
+                    case PIN -> " is pinned to ";
+                    case AVOID -> " avoids ";
+                };
+        return resource + what + host + until.map(end -> " until " + end).orElse("");
+    }
+
+    /// Adds the wish, and removes those that contradict it.
+    public Element in(Element document, String resource) {
+        Element constraint = constraint(resource);
+        return CibValues.changingSection(
+                document,
+                "constraints",
+                list ->
+                        TreeEdit.without(
+                                        list,
+                                        other ->
+                                                other.id().equals(constraint.id())
+                                                        || read(other, resource)
+                                                                .filter(wish ->
+                                                                        wish.host().equals(host))
+                                                                .isPresent())
+                                .adding(constraint));
+    }
+
+    private Element constraint(String resource) {
+        return switch (kind) {
+            case PIN ->
+                    constraint(PIN + resource, resource, "INFINITY", Ids.ofPreference(resource));
+            case AVOID -> {
+                String id = BAN + resource + "-on-" + host;
+                yield constraint(id, resource, "-INFINITY", Ids.ofBan(id));
+            }
+        };
+    }
+
+    private Element constraint(String id, String resource, String score, Ids ids) {
+        Element plain = Element.of("rsc_location", "id", id, "rsc", resource, "role", "Started");
+        return until.map(end -> plain.adding(LocationRule.of(ids, score, host, end)))
+                .orElseGet(() -> plain.with("node", host.value()).with("score", score));
+    }
+
+    /// Removes all wishes for the resource.
+    public static Element removed(Element document, String resource) {
+        return CibValues.changingSection(
+                document,
+                "constraints",
+                list -> TreeEdit.without(list, other -> read(other, resource).isPresent()));
+    }
+
+    /// The wishes for a resource that have not ended, a pin first.
+    public static List<PlacementPin> of(Element document, String resource, Instant now) {
+        return TemporaryRule.constraints(document).stream()
+                .flatMap(constraint -> read(constraint, resource).stream())
+                .filter(wish -> wish.until().filter(end -> !now.isBefore(end)).isEmpty())
+                .sorted(Comparator.comparing(PlacementPin::kind))
+                .toList();
+    }
+
+    /// The same for all resources that have one.
+    public static Map<String, List<PlacementPin>> all(Element document, Instant now) {
+        var wishes = new TreeMap<String, List<PlacementPin>>();
+        for (Element constraint : TemporaryRule.constraints(document)) {
+            String resource = constraint.attribute("rsc", "");
+            if (read(constraint, resource).isPresent())
+                wishes.put(resource, of(document, resource, now));
+        }
+        return wishes;
+    }
+
+    /// The resources that are pinned to the host.
+    public static List<String> pinnedTo(Element document, NodeName host, Instant now) {
+        return TemporaryRule.constraints(document).stream()
+                .filter(constraint -> constraint.id().startsWith(PIN))
+                .map(constraint -> constraint.attribute("rsc", ""))
+                .filter(resource ->
+                        of(document, resource, now).stream()
+                                .anyMatch(wish ->
+                                        wish.kind() == Kind.PIN && wish.host().equals(host)))
+                .toList();
+    }
+
+    /// The wishes without an end, by resource.
+    public static SequencedMap<String, PlacementPin> lasting(Element document) {
+        var lasting = new LinkedHashMap<String, PlacementPin>();
+        for (Element constraint : TemporaryRule.constraints(document)) {
+            String resource = constraint.attribute("rsc", "");
+            read(constraint, resource)
+                    .filter(wish -> wish.until().isEmpty())
+                    .ifPresent(wish -> lasting.putIfAbsent(resource, wish));
+        }
+        return lasting;
+    }
+
+    /// Whether a constraint of Pacemaker's tools has ended, and is still there.
+    public static List<String> expired(Element document, Instant now) {
+        return TemporaryRule.constraints(document).stream()
+                .filter(constraint ->
+                        constraint.id().startsWith(PIN) || constraint.id().startsWith(BAN))
+                .filter(constraint ->
+                        LocationRule.end(constraint).filter(end -> !now.isBefore(end)).isPresent())
+                .map(Element::id)
+                .toList();
+    }
+
+    static Optional<PlacementPin> read(Element constraint, String resource) {
+        boolean isPin = constraint.id().equals(PIN + resource);
+        boolean isBan = constraint.id().startsWith(BAN + resource + "-on-");
+        boolean isWish =
+                (isPin || isBan)
+                        && constraint.attribute("rsc", "").equals(resource)
+                        && !TemporaryRule.isOurs(constraint);
+        return isWish
+                ? LocationRule.host(constraint)
+                        .map(host ->
+                                new PlacementPin(
+                                        isPin ? Kind.PIN : Kind.AVOID,
+                                        host,
+                                        LocationRule.end(constraint)))
+                : Optional.empty();
+    }
+}

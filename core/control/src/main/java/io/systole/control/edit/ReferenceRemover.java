@@ -1,0 +1,114 @@
+package io.systole.control.edit;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Takes a primitive out of everything that names it, so that the configuration stays valid.
+public final class ReferenceRemover {
+    /// What is void without a child of this name.
+    private static final Map<String, String> MEMBERS =
+            Map.of(
+                    "group", "primitive",
+                    "tag", "obj_ref",
+                    "resource_set", "resource_ref",
+                    "rsc_order", "resource_set",
+                    "rsc_colocation", "resource_set",
+                    "rsc_location", "resource_set",
+                    "rsc_ticket", "resource_set");
+
+    private ReferenceRemover() {}
+
+    /// Without the primitive.
+    public static Element removed(Element document, String primitive) {
+        return document.changingChild(
+                "configuration",
+                it ->
+                        without(
+                                it,
+                                element ->
+                                        element.is("primitive") && element.id().equals(primitive)));
+    }
+
+    /// Nothing depends on the primitive any more: it has left its group, sets and tags. It keeps its own needs, such as its storage.
+    public static Element detached(Element document, String primitive) {
+        Predicate<Element> isTie =
+                it ->
+                        it.attribute("first", "").equals(primitive)
+                                || it.attribute("with-rsc", "").equals(primitive)
+                                || (isMember(it) && it.id().equals(primitive));
+        Element untied = document.changingChild("configuration", it -> without(it, isTie));
+        return CibValues.entries(untied, "resources")
+                .filter(it -> it.is("group") && it.children("primitive").count() > 1)
+                .flatMap(group ->
+                        group.children("primitive")
+                                .filter(it -> it.id().equals(primitive))
+                                .map(own -> ungrouped(untied, group, own)))
+                .findFirst()
+                .orElse(untied);
+    }
+
+    private static Element ungrouped(Element document, Element group, Element member) {
+        return CibValues.changingSection(
+                document,
+                "resources",
+                all ->
+                        all.replacing(group, TreeEdit.without(group, member::equals))
+                                .adding(member));
+    }
+
+    private static boolean isMember(Element element) {
+        return element.is("resource_ref") || element.is("obj_ref");
+    }
+
+    /// Also without what names a removed element, and so on.
+    private static Element without(Element configuration, Predicate<Element> which) {
+        var gone = new HashMap<String, Element>();
+        Predicate<Element> isVoid = which.or(it -> names(it).anyMatch(gone::containsKey));
+        Element left = configuration;
+        for (Element before = Element.of("none"); !TreeEdit.same(before, left); ) {
+            before = left;
+            left = withSharedParts(pruned(left, isVoid, gone), gone);
+        }
+        return left;
+    }
+
+    private static Stream<String> names(Element element) {
+        if (isMember(element)) return Stream.of(element.id());
+        return Stream.of("rsc", "with-rsc", "first", "then", "reference")
+                .flatMap(it -> element.attribute(it).stream());
+    }
+
+    private static Element pruned(
+            Element parent, Predicate<Element> isVoid, Map<String, Element> gone) {
+        var left = new ArrayList<Element>();
+        for (Element child : parent.children()) {
+            Element rest = pruned(child, isVoid, gone);
+            String member = MEMBERS.getOrDefault(child.name(), "");
+            if (isVoid.test(child)
+                    || (child.child(member).isPresent() && rest.child(member).isEmpty()))
+                child.everything()
+                        .filter(it -> !isMember(it) && !it.id().isEmpty())
+                        .forEach(it -> gone.put(it.id(), it));
+            else left.add(rest);
+        }
+        return left.equals(parent.children()) ? parent : parent.withChildren(left);
+    }
+
+    /// A removed block, rule or pair that others use by `id-ref` moves to the first of them.
+    private static Element withSharedParts(Element element, Map<String, Element> gone) {
+        Element shared = gone.get(element.attribute("id-ref", ""));
+        if (shared != null) {
+            shared.everything().forEach(it -> gone.remove(it.id()));
+            return element.attribute("name").map(it -> shared.with("name", it)).orElse(shared);
+        }
+        List<Element> children =
+                element.children().stream().map(it -> withSharedParts(it, gone)).toList();
+        return children.equals(element.children()) ? element : element.withChildren(children);
+    }
+}

@@ -1,0 +1,135 @@
+package io.systole.control.execution;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.control.status.ClusterProblem;
+import io.systole.control.text.HostStateText;
+import io.systole.control.text.WaitingText;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.PendingChanges;
+import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.UncertainVm;
+import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.observe.UnconfirmedFailureState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// The result of waiting for a cluster to come to rest. Waiting changes nothing, so it needs no right to change.
+///
+/// @param waitingFor what was still under way when the time was up, as a sentence
+/// @param troubles   of a cluster at rest
+public record IdleWait(boolean atRest, Optional<String> waitingFor, List<ClusterProblem> troubles) {
+    /// How long the rest must last. An election, a clean-up or a changed node attribute reaches the CIB only after a moment.
+    private static final Duration CONFIRMATION = Duration.ofSeconds(3);
+
+    /// @param latest when to give up, unless a rest is being confirmed
+    /// @param isIdle asks the DC. For many seconds after the loss of a host, only the missing answer shows that loss
+    /// @param news   gets what is waited for, if that lasts
+    public static IdleWait await(
+            OperatedCluster cluster,
+            Instant latest,
+            Predicate<NodeName> isIdle,
+            Consumer<String> news)
+            throws InterruptedException {
+        ClusterView view = cluster.view();
+        Optional<String> activity = activity(view);
+        Optional<String> reported = Optional.empty();
+        Instant since = cluster.now();
+        while (true) {
+            boolean lasts = cluster.now().isAfter(since.plus(CONFIRMATION));
+            Optional<String> awaited = activity;
+            if (activity.isEmpty() && lasts) {
+                NodeName dc = CibValues.coordinator(view.document()).orElseThrow();
+                if (isIdle.test(dc)) {
+                    // The answer may have taken long.
+                    view = cluster.view();
+                    activity = activity(view);
+                    if (activity.isEmpty()) break;
+                }
+                awaited = Optional.of("Waiting for the DC, %s, to be idle.".formatted(dc));
+                since = cluster.now();
+            }
+            if (awaited.isPresent() && !cluster.now().isBefore(latest))
+                return new IdleWait(false, awaited, List.of());
+            if (lasts && !awaited.equals(reported)) {
+                awaited.ifPresent(news);
+                reported = awaited;
+            }
+            cluster.pause();
+            ClusterView next = cluster.view();
+            Optional<String> present =
+                    next.snapshot().equals(view.snapshot()) ? activity : activity(next);
+            if (!present.equals(activity)) since = cluster.now();
+            view = next;
+            activity = present;
+        }
+        return new IdleWait(true, Optional.empty(), ClusterProblem.of(view, cluster.status(view)));
+    }
+
+    /// What the cluster does, or will do by itself.
+    private static Optional<String> activity(ClusterView view) {
+        if (!CibValues.isAnyHostOnline(view.document()))
+            return Optional.of("Waiting: " + HostStateText.NOT_JOINED + ".");
+        if (isElecting(view.snapshot()))
+            return Optional.of("Waiting for the hosts to elect a DC, and to join it.");
+        if (!view.isSettled())
+            return WaitingText.of(view)
+                    .or(() -> Optional.of("Waiting for the probes after a migration."));
+        if (PendingChanges.isAwaited(view.document()) && PendingChanges.due(view).isPresent())
+            return Optional.of("Waiting for systoled on the DC to complete a request.");
+        for (UnconfirmedFailureState alarm : view.snapshot().observe().alarms())
+            if (alarm instanceof UnconfirmedFailureState.Open open)
+                return Optional.of("Waiting: " + open.describe() + ".");
+        List<PrimitiveState> states = view.snapshot().observe().primitives();
+        for (PrimitiveState it : states)
+            if (it.doubt()
+                    .map(UncertainVm::endsByItself)
+                    .orElse(it.migration().isInDoubt() && view.nextTry().isPresent()))
+                return Optional.of(
+                        "Waiting for the result of the migration of %s.".formatted(it.id()));
+        return states.stream().flatMap(it -> retry(view.snapshot(), it).stream()).findFirst();
+    }
+
+    /// Only the DC writes the status. So the CIB shows a lost DC as online until there is a new one, and Corosync knows better.
+    private static boolean isElecting(Snapshot cluster) {
+        Element document = cluster.document();
+        List<NodeName> online =
+                cluster.clusterNodes().stream()
+                        .filter(it -> CibValues.isOnline(document, it))
+                        .toList();
+        return CibValues.coordinator(document).filter(online::contains).isEmpty()
+                || online.stream()
+                        .anyMatch(it ->
+                                !CibValues.hasJoined(document, it)
+                                        || cluster.votes()
+                                                .filter(votes -> !votes.has(it))
+                                                .isPresent());
+    }
+
+    /// A failed migration is repeated after its backoff only if its cause still applies. After `migration-attempts` the VM
+    /// counts as held.
+    private static Optional<String> retry(Snapshot cluster, PrimitiveState vm) {
+        return vm.failedMigrations().stream()
+                .map(PrimitiveState.FailedMigration::nextTry)
+                .filter(at -> !vm.hasUsedUpAttempts() && at.isAfter(cluster.now()))
+                .sorted(Comparator.naturalOrder())
+                .filter(at ->
+                        new Snapshot(
+                                        cluster.document(),
+                                        at.plusSeconds(1),
+                                        cluster.choice(),
+                                        cluster.reports())
+                                .schedule().impact().live().stream()
+                                        .anyMatch(it -> it.resource().equals(vm.id())))
+                .findFirst()
+                .map(at ->
+                        "Waiting for the next attempt to migrate %s, at %s."
+                                .formatted(vm.id(), at));
+    }
+}

@@ -1,0 +1,71 @@
+package io.systole.control.execution;
+
+import io.systole.control.edit.CibValues;
+import io.systole.control.execution.RequestSubmission.Rejection.Kind;
+import io.systole.control.request.ChangePlan;
+import io.systole.control.request.Request;
+import io.systole.control.view.Snapshot;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Makes a request: plans it, gets the operator's consent, and changes the cluster. It does not wait for the effects.
+public final class RequestSubmission {
+    /// How often to plan again if the configuration has changed.
+    static final int ATTEMPTS = 5;
+
+    private RequestSubmission() {}
+
+    /// @param refusal why the request can't have its effect
+    public record Checked(Request request, ChangePlan plan, Optional<String> refusal) {}
+
+    /// The command line, or a call of the API.
+    public interface Requester {
+        /// Has the plan computed, which may take seconds.
+        Checked plan(Supplier<Checked> planning) throws InterruptedException;
+
+        /// Throws unless the operator accepts these interruptions and the overridden pins.
+        ///
+        /// @return whether the operator was asked. The cluster may have changed meanwhile.
+        boolean getConsent(ChangePlan plan, List<String> interrupted) throws InterruptedException;
+
+        /// Whether the operator overrides the pre-flight checks.
+        boolean isForced();
+    }
+
+    /// Why nothing was changed.
+    public record Rejection(Kind kind, String sentence) {
+        public enum Kind {
+            HOPELESS,
+            REFUSED_BY_CLUSTER,
+            BUSY
+        }
+    }
+
+    public static Optional<Rejection> submit(
+            OperatedCluster cluster, Request request, Optional<String> reason, Requester requester)
+            throws InterruptedException {
+        if (request.needsCurrentReports()) cluster.cluster().repeatChecks();
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Snapshot now = cluster.snapshot();
+            // Another operator may have made the same request meanwhile.
+            if (request.objection(now.document(), requester.isForced()).isPresent())
+                return Optional.empty();
+            Checked checked =
+                    requester.plan(() -> {
+                        var plan = ChangePlan.of(now, request, reason, requester.isForced());
+                        return new Checked(
+                                request, plan, plan.refusal(request, requester.isForced()));
+                    });
+            if (checked.refusal().isPresent())
+                return checked.refusal().map(it -> new Rejection(Kind.HOPELESS, it));
+            ChangePlan plan = checked.plan();
+            if (requester.getConsent(plan, plan.needingConsent(request))) continue;
+            Optional<String> refusal = cluster.change(now.document(), plan.changed());
+            if (refusal.isEmpty() || CibValues.isSame(now.document(), cluster.document()))
+                return refusal.map(it ->
+                        new Rejection(Kind.REFUSED_BY_CLUSTER, "The cluster refused it: " + it));
+        }
+        return Optional.of(new Rejection(Kind.BUSY, "The configuration keeps changing."));
+    }
+}

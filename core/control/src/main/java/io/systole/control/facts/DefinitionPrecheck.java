@@ -1,0 +1,89 @@
+package io.systole.control.facts;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DefinitionChecksum;
+import io.systole.control.definition.HostUse;
+import io.systole.control.definition.ParseResult;
+import io.systole.control.definition.StateCopy;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.MigrationProblem.Kind;
+import io.systole.control.report.MissedPrecheck;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Checks whether a host has what one definition needs. It is made once for each text, and run as often as needed.
+public final class DefinitionPrecheck {
+    private final ParseResult parsed;
+    private final String checksum;
+    private final String domain;
+
+    public DefinitionPrecheck(Definition.Kind kind, String text) {
+        // Another encoding of a comment or a title does not keep a guest from running.
+        this.parsed = Definition.parse(kind, text.replace('\uFFFD', '?'));
+        this.checksum = DefinitionChecksum.of(text);
+        this.domain = Definition.domainName(text);
+    }
+
+    /// Empty if it is invalid.
+    public Optional<Definition> definition() {
+        return parsed instanceof Definition it ? Optional.of(it) : Optional.empty();
+    }
+
+    /// As the agent reads it; empty if there is none.
+    public String domain() {
+        return domain;
+    }
+
+    /// The result for a host without the file.
+    public static PrecheckResult missing(Guest vm) {
+        return new PrecheckResult.Lacks(
+                vm.resource(), Kind.DEFINITION_MISSING, vm.definition().orElse(""));
+    }
+
+    public List<PrecheckResult> run(Guest vm, HostFiles host) {
+        String id = vm.resource();
+        var results =
+                new ArrayList<PrecheckResult>(
+                        List.of(new PrecheckResult.Defined(id, checksum, domain)));
+        if (parsed instanceof ParseResult.Invalid invalid)
+            results.add(
+                    PrecheckResult.Unchecked.of(
+                            id,
+                            MissedPrecheck.Reason.FILES,
+                            invalid.in(vm.definition().orElse("")).replaceFirst("\\.$", "")));
+        // With --copy-storage-all libvirt creates the disks on the target.
+        boolean copiesDisks =
+                vm.parameters().getOrDefault("migrate_options", "").contains("--copy-storage");
+        for (HostUse use : definition().map(Definition::uses).orElse(List.of())) {
+            if (use.isRequiredFile()
+                    && use.source().startsWith("/")
+                    && !copiesDisks
+                    && !host.exists(use.source()))
+                results.add(new PrecheckResult.Lacks(id, Kind.FILE_MISSING, use.source()));
+            if (use.role() == HostUse.Role.BRIDGE)
+                bridge(id, use.source(), host).ifPresent(results::add);
+        }
+        definition().flatMap(Definition::stateCopy).stream()
+                .flatMap(it -> Stream.of(it.directory(), StateCopy.HOOK))
+                .filter(it -> !host.exists(it))
+                .forEach(it -> results.add(new PrecheckResult.Lacks(id, Kind.FILE_MISSING, it)));
+        return results;
+    }
+
+    private static Optional<PrecheckResult> bridge(String vm, String name, HostFiles host) {
+        return switch (host.bridge(name)) {
+            case READY -> Optional.empty();
+            case MISSING -> Optional.of(new PrecheckResult.Lacks(vm, Kind.BRIDGE_MISSING, name));
+            case DOWN -> Optional.of(new PrecheckResult.Lacks(vm, Kind.BRIDGE_DOWN, name));
+            case UNKNOWN ->
+                    Optional.of(
+                            PrecheckResult.Unchecked.of(
+                                    vm,
+                                    MissedPrecheck.Reason.FILES,
+                                    "the state of the bridge '%s' can't be read".formatted(name)));
+        };
+    }
+}

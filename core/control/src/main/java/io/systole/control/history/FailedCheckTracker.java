@@ -1,0 +1,54 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.status.FailedCheck;
+import io.systole.control.workflow.FailedCheckNotes;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Finds the checks that have failed since the document before. One failure may show both in a note and in a history.
+final class FailedCheckTracker {
+
+    /// @param ended the VMs whose notes are gone
+    record News(List<FailedCheck> failed, List<String> ended) {}
+
+    private final Map<String, Instant> latest = new HashMap<>();
+    private Element configuration;
+    private List<FailedCheck> noted;
+
+    FailedCheckTracker(Element first) {
+        configuration = first.child("configuration").orElse(first);
+        noted = FailedCheckNotes.noted(first);
+        noted.forEach(this::isNew);
+    }
+
+    News in(Element document, List<PastOperation> operations) {
+        List<FailedCheck> before = noted;
+        Element present = document.child("configuration").orElse(document);
+        if (present != configuration) noted = FailedCheckNotes.noted(document);
+        configuration = present;
+        var failed = new ArrayList<FailedCheck>();
+        for (FailedCheck it : noted) if (isNew(it)) failed.add(it);
+        for (PastOperation it : operations)
+            FailedCheck.of(
+                            it.resource(),
+                            it.host(),
+                            it.entry(),
+                            words -> Secrets.of(document).maskedIn(words))
+                    .filter(this::isNew)
+                    .ifPresent(failed::add);
+        var ended = new ArrayList<>(before.stream().map(FailedCheck::resource).toList());
+        noted.forEach(it -> ended.remove(it.resource()));
+        return new News(failed, ended);
+    }
+
+    private boolean isNew(FailedCheck check) {
+        if (!check.at().isAfter(latest.getOrDefault(check.resource(), Instant.MIN))) return false;
+        latest.put(check.resource(), check.at());
+        return true;
+    }
+}

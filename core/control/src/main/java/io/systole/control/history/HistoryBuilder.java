@@ -1,0 +1,152 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.MigrationReport;
+import io.systole.cib.xml.CibReader;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Makes a history of documents, given one by one and the oldest first. They need not be all that the cluster had: the scheduler's
+/// saved inputs will do. It keeps those on which a movement was decided.
+public final class HistoryBuilder implements Consumer<JournalEntry> {
+    private record Pending(PastOperation operation, DecisionDraft draft) {}
+
+    private final Map<String, DecisionDraft> drafts = new LinkedHashMap<>();
+    private final List<HostEvent> hosts = new ArrayList<>();
+    private final List<FalseAlarm> alarms = new ArrayList<>();
+    private final List<FailedCheck> failedChecks = new ArrayList<>();
+    private final List<FollowedDisks> followedDisks = new ArrayList<>();
+    private final List<ClusterHistory.Gap> gaps = new ArrayList<>();
+
+    /// The latest live migration of each resource. Another transition may end what one has begun.
+    private final Map<String, DecisionDraft> migrations = new HashMap<>();
+
+    private final Map<NodeName, Map<String, Pending>> pending = new HashMap<>();
+    private final Map<NodeName, Instant> lastSeen = new HashMap<>();
+
+    /// They may come after the results that they are about.
+    private final Map<String, MigrationReport> reports = new HashMap<>();
+
+    private final Downtimes downtimes = new Downtimes();
+    private final PastDrains drains = new PastDrains();
+    private Duration lossDelay = Duration.ZERO;
+    private @Nullable ClusterChanges changes;
+    private @Nullable JournalEntry last;
+
+    /// What the latest decision was made on; first the first document.
+    private Element decidedLast = Element.of("cib");
+
+    @Override
+    public void accept(JournalEntry entry) {
+        Element document = entry.update().document();
+        JournalEntry before = last;
+        last = entry;
+        lossDelay = LossDelay.of(document).orElse(lossDelay);
+        reports.putAll(MigrationReport.all(document));
+        if (before == null || changes == null) {
+            decidedLast = document;
+            changes = new ClusterChanges(document, entry.at());
+            downtimes.begin(document);
+            drains.follow(document, entry.at());
+            return;
+        }
+        if (entry.update().patch().isEmpty()
+                && !entry.update().version().follows(before.update().version()))
+            gaps.add(new ClusterHistory.Gap(before.at(), entry.at()));
+        var news = changes.in(document, entry.at());
+        alarms.addAll(news.alarms());
+        failedChecks.addAll(news.checks().failed());
+        followedDisks.addAll(
+                FollowedDisks.between(before.update().document(), document, entry.at()));
+        news.hosts().forEach(event -> follow(backdated(event)));
+        for (PastOperation operation : news.operations()) follow(operation, before, entry);
+        news.removedCopies().forEach(downtimes::followRemoval);
+        drains.follow(document, entry.at());
+    }
+
+    public ClusterHistory history() {
+        return new ClusterHistory(
+                drafts.values().stream().map(it -> it.decision(reports)).toList(),
+                hosts,
+                alarms,
+                failedChecks,
+                followedDisks,
+                gaps,
+                timeline());
+    }
+
+    public Timeline timeline() {
+        if (last == null) return Timeline.EMPTY;
+        Set<String> single = CibReader.understand(last.update().document()).resources().single();
+        return new Timeline(downtimes.of(single), drains.all());
+    }
+
+    /// A host falls silent before the others give it up. Until then they can't change the document, even if they have fenced it.
+    private HostEvent backdated(HostEvent event) {
+        if (event.what() != HostEvent.Kind.LOST && event.resources().isEmpty()) return event;
+        Instant silent = event.at().minus(lossDelay);
+        Instant seen = lastSeen.getOrDefault(event.host(), silent);
+        return new HostEvent(
+                event.number(),
+                seen.isAfter(silent) ? seen : silent,
+                event.host(),
+                event.what(),
+                event.resources(),
+                event.by());
+    }
+
+    private void follow(HostEvent event) {
+        hosts.add(event);
+        downtimes.follow(event);
+        drains.follow(event);
+        lastSeen.put(event.host(), event.at());
+        var unfinished = pending.remove(event.host());
+        if (unfinished != null
+                && (event.what() == HostEvent.Kind.LOST || event.what() == HostEvent.Kind.FENCED))
+            unfinished.values().forEach(it -> it.draft().cutOff(it.operation(), event));
+    }
+
+    private void follow(PastOperation operation, JournalEntry before, JournalEntry entry) {
+        lastSeen.put(operation.host(), entry.at());
+        var onHost = pending.computeIfAbsent(operation.host(), _ -> new HashMap<>());
+        onHost.remove(operation.resource());
+        Optional<Downtimes.Down> down = downtimes.follow(operation);
+        if (!operation.isMovement()) return;
+        DecisionDraft draft = draft(operation, before, entry);
+        draft.add(operation, down);
+        if (operation.isPending()) onHost.put(operation.resource(), new Pending(operation, draft));
+    }
+
+    private DecisionDraft draft(PastOperation operation, JournalEntry before, JournalEntry entry) {
+        DecisionDraft migration = migrations.get(operation.resource());
+        if (migration != null && migration.isEndedBy(operation)) return migration;
+        DecisionDraft draft = drafts.get(operation.transition());
+        if (draft == null) {
+            Element decidedOn = before.update().document();
+            draft =
+                    new DecisionDraft(
+                            new PastDecision(
+                                    entry.update().version().toString(),
+                                    entry.at(),
+                                    decidedOn,
+                                    decidedLast,
+                                    List.of()));
+            decidedLast = decidedOn;
+            drafts.put(operation.transition(), draft);
+        }
+        if (operation.is(Task.MIGRATE_TO)) migrations.put(operation.resource(), draft);
+        return draft;
+    }
+}

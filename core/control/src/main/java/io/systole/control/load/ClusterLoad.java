@@ -1,0 +1,178 @@
+package io.systole.control.load;
+
+import io.systole.control.edit.CibValues;
+import io.systole.control.report.LoadReport;
+import io.systole.control.report.LoadReport.Amount;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The load of all hosts that have a fresh report. It follows the CIB, not the reports, in where a VM runs: so it is right as soon
+/// as a VM has moved.
+public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
+    /// A smaller gain in fullness is not worth a migration.
+    private static final double LEAST_GAIN = 0.05;
+
+    /// What a migration costs whatever its size, in MiB.
+    private static final double FIXED_COST = 2 * 1024;
+
+    private static final int REST_MINUTES = 120;
+
+    public record Host(Amount capacity, Amount used) {
+        /// Above 1 the host is full.
+        double fullness(LoadLimits limits) {
+            return Math.max(
+                    used.cores() / capacity.cores() / limits.cpu(),
+                    (double) used.memory() / capacity.memory() / limits.memory());
+        }
+
+        Host plus(Amount more) {
+            return new Host(capacity, used.plus(more));
+        }
+
+        Host minus(Amount less) {
+            return new Host(capacity, used.minus(less));
+        }
+    }
+
+    /// @param minutes since it arrived by a migration
+    public record Vm(String resource, NodeName host, Amount demand, long minutes) {
+        public boolean isResting() {
+            return minutes < REST_MINUTES;
+        }
+    }
+
+    public record Move(Vm vm, NodeName target) {}
+
+    public static ClusterLoad of(Snapshot cluster) {
+        var reports =
+                cluster.reports().checks().loads().stream()
+                        .filter(it ->
+                                it.isFresh(cluster.now())
+                                        && CibValues.isOnline(cluster.document(), it.host()))
+                        .toList();
+        var places = new HashMap<String, NodeName>();
+        if (!reports.isEmpty())
+            for (PrimitiveState it : cluster.observe().primitives())
+                if (!it.nodes().isEmpty()) places.put(it.id(), it.nodes().getFirst());
+        return of(reports, places);
+    }
+
+    /// @param places where each resource runs
+    public static ClusterLoad of(List<LoadReport> reports, Map<String, NodeName> places) {
+        var hosts = new LinkedHashMap<NodeName, Host>();
+        reports.forEach(it -> hosts.put(it.host(), new Host(it.capacity(), it.other())));
+        var vms = new TreeMap<String, Vm>();
+        for (LoadReport report : reports)
+            for (LoadReport.Vm it : report.vms()) {
+                NodeName host = places.get(it.resource());
+                if (host == null || !hosts.containsKey(host)) continue;
+                if (report.host().equals(host))
+                    vms.put(it.resource(), new Vm(it.resource(), host, it.demand(), it.minutes()));
+                else vms.putIfAbsent(it.resource(), new Vm(it.resource(), host, it.demand(), 0));
+            }
+        vms.values()
+                .forEach(vm -> hosts.computeIfPresent(vm.host(), (_, it) -> it.plus(vm.demand())));
+        return new ClusterLoad(hosts, List.copyOf(vms.values()));
+    }
+
+    private Host host(NodeName name) {
+        return Objects.requireNonNull(hosts.get(name));
+    }
+
+    public HostLoad load(NodeName name) {
+        Host it = host(name);
+        return new HostLoad(
+                name,
+                (int) Math.round(100 * it.used().cores() / it.capacity().cores()),
+                (int) Math.round(100.0 * it.used().memory() / it.capacity().memory()));
+    }
+
+    public List<HostLoad> loads() {
+        return hosts.keySet().stream().map(this::load).toList();
+    }
+
+    /// Whether CPU, not memory, determines how full the host is.
+    public boolean isCpuBound(NodeName name, LoadLimits limits) {
+        Host it = host(name);
+        return it.used().cores() / it.capacity().cores() / limits.cpu() >= it.fullness(limits);
+    }
+
+    public boolean isFull(NodeName name, LoadLimits limits) {
+        return host(name).fullness(limits) > 1;
+    }
+
+    public ClusterLoad only(Predicate<NodeName> which) {
+        var kept = new LinkedHashMap<>(hosts);
+        kept.keySet().removeIf(which.negate());
+        return new ClusterLoad(
+                kept, vms.stream().filter(it -> kept.containsKey(it.host())).toList());
+    }
+
+    /// The moves that are worth making: those from the fullest host first, and among them the most gain for the least memory.
+    public List<Move> candidates(LoadLimits limits, Predicate<Vm> mayMove) {
+        record Rated(Move move, double source, double worth) {}
+        var found = new ArrayList<Rated>();
+        for (Vm vm : vms) {
+            if (!mayMove.test(vm)) continue;
+            double before = host(vm.host()).fullness(limits);
+            double relieved = host(vm.host()).minus(vm.demand()).fullness(limits);
+            if (before - relieved < LEAST_GAIN) continue;
+            hosts.forEach((name, target) -> {
+                double filled = target.plus(vm.demand()).fullness(limits);
+                double gain = before - Math.max(relieved, filled);
+                if (gain >= LEAST_GAIN && filled <= 1)
+                    found.add(
+                            new Rated(
+                                    new Move(vm, name),
+                                    before,
+                                    gain / (FIXED_COST + vm.demand().memory())));
+            });
+        }
+        // Of equal gains, the emptiest target comes first.
+        return found.stream()
+                .sorted(
+                        Comparator.comparingDouble(Rated::source)
+                                .thenComparingDouble(Rated::worth)
+                                .reversed()
+                                .thenComparingDouble(
+                                        it -> host(it.move().target()).fullness(limits)))
+                .map(Rated::move)
+                .toList();
+    }
+
+    public ClusterLoad after(List<Move> moves) {
+        var changed = new LinkedHashMap<>(hosts);
+        var all = new ArrayList<>(vms);
+        for (Move move : moves) {
+            Vm vm = move.vm();
+            changed.computeIfPresent(vm.host(), (_, it) -> it.minus(vm.demand()));
+            changed.computeIfPresent(move.target(), (_, it) -> it.plus(vm.demand()));
+            all.set(all.indexOf(vm), new Vm(vm.resource(), move.target(), vm.demand(), 0));
+        }
+        return new ClusterLoad(changed, all);
+    }
+
+    /// Whether the moves together are worth making: they relieve the fullest host that they touch, and fill none.
+    public boolean gainsBy(List<Move> moves, LoadLimits limits) {
+        ClusterLoad next = after(moves);
+        var touched = moves.stream().flatMap(it -> Stream.of(it.vm().host(), it.target())).toList();
+        return fullest(touched, limits) - next.fullest(touched, limits) >= LEAST_GAIN
+                && moves.stream().noneMatch(it -> next.isFull(it.target(), limits));
+    }
+
+    private double fullest(List<NodeName> names, LoadLimits limits) {
+        return names.stream().mapToDouble(it -> host(it).fullness(limits)).max().orElse(0);
+    }
+}

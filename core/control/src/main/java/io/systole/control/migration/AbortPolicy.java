@@ -1,0 +1,78 @@
+package io.systole.control.migration;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.MigrationRule;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.HiddenOperation;
+import io.systole.scheduler.migrationhistory.UrgentWork;
+import io.systole.scheduler.observe.RunningMigration;
+import io.systole.scheduler.observe.RunningMigration.Obstacle;
+import java.util.List;
+import java.util.Optional;
+
+/// Decides whether a change in the cluster aborts a running migration. Pacemaker's controller plans nothing while an operation
+/// runs, so a long migration would delay each fencing and recovery.
+public final class AbortPolicy {
+    /// How often one resource may abort the migration of a VM. One that fails again and again must not keep a drain from finishing.
+    private static final int MAX_ABORTS = 2;
+
+    private AbortPolicy() {}
+
+    /// @param earlier the work for which the migration of this VM has been aborted lately
+    static Optional<AbortReason> reason(List<UrgentWork> blocked, List<UrgentWork> earlier) {
+        return blocked.stream()
+                .filter(work ->
+                        work instanceof UrgentWork.Fencing
+                                || earlier.stream()
+                                                .filter(it -> it.subject().equals(work.subject()))
+                                                .count()
+                                        < MAX_ABORTS)
+                .findFirst()
+                .map(AbortReason.Delays::new);
+    }
+
+    /// A new DC does not wait for the operations of the former one, and may use another scheduler.
+    static boolean hasSameDc(Snapshot before, Snapshot now) {
+        return CibValues.coordinator(now.document())
+                .equals(CibValues.coordinator(before.document()));
+    }
+
+    /// Whether the host is the DC, and may still wait for a `migrate_to` whose record it has erased when another host joined.
+    public static boolean mayBeHiddenOn(NodeName host, String resource, Element document) {
+        return CibValues.coordinator(document).filter(host::equals).isPresent()
+                && HiddenOperation.isPossible(
+                        OperationHistories.of(document).entries(host.value(), resource));
+    }
+
+    public static Optional<Obstacle> obstacle(RunningMigration migration, Snapshot now) {
+        boolean isPlannedByContinuity =
+                OperationHistories.of(now.document()).migrations(migration.resource()).stream()
+                        .anyMatch(it ->
+                                it.isDeparture() && it.isPending() && it.isPlannedByContinuity());
+        return migration
+                .obstacle()
+                .or(() -> Optional.of(Obstacle.POLICY).filter(_ -> !isPlannedByContinuity));
+    }
+
+    public static boolean isCancelled(RunningMigration migration, Snapshot cluster) {
+        return isCancelled(migration.resource(), migration.source(), cluster.document());
+    }
+
+    public static boolean isCancelled(String primitive, NodeName source, Element document) {
+        return MigrationRule.isRequested(document, primitive, source)
+                || Drain.cancelled(document, source).contains(primitive);
+    }
+
+    /// The migrations whose `migrate_to` is running, in the order of the document.
+    public static List<RunningMigration> candidates(Snapshot cluster) {
+        return OperationHistories.of(cluster.document()).migrations().stream()
+                .filter(it -> it.isDeparture() && it.isPending())
+                .flatMap(it -> cluster.observe().runningMigration(it.resource()).stream())
+                .distinct()
+                .toList();
+    }
+}

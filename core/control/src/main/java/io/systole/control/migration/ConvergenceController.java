@@ -1,0 +1,60 @@
+package io.systole.control.migration;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/// Helps one migration of a busy guest to end, and finds out early if it can't.
+///
+/// Each pass that hardly shrinks the [RemainingMemoryTrend] doubles the allowed pause, up to `migration-max-pause`. QEMU meanwhile raises its
+/// throttle. The attempt is given up only when neither can grow and the backlog has stalled. Otherwise it may run to its timeout.
+final class ConvergenceController {
+    /// QEMU's default.
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(300);
+
+    private static final int MAX_THROTTLE = 99;
+
+    private final Duration limit;
+    private final RemainingMemoryTrend backlog = new RemainingMemoryTrend();
+    private Duration allowed = FIRST_PAUSE;
+    private Duration wanted;
+
+    /// @param limit zero switches the steering off
+    ConvergenceController(Duration limit) {
+        this.limit = limit;
+        this.wanted = limit.isZero() ? allowed : capped(allowed);
+    }
+
+    /// The pause to allow from now on, until [#allowed] confirms it.
+    Optional<Duration> update(Hypervisor.Copying job, Instant now) {
+        boolean needsHelp = backlog.add(job, now) && !backlog.shrinksQuickly();
+        if (limit.isZero()) return Optional.empty();
+        if (needsHelp) wanted = capped(allowed.multipliedBy(2));
+        long throttle = job.progress().throttle().orElse(0);
+        boolean mayHelpMore = !allowed.equals(limit) || (throttle > 0 && throttle < MAX_THROTTLE);
+        if (mayHelpMore) backlog.restart(now);
+        return Optional.of(wanted).filter(it -> !it.equals(allowed));
+    }
+
+    private Duration capped(Duration pause) {
+        return Collections.min(List.of(pause, limit));
+    }
+
+    /// The hypervisor has accepted this pause.
+    void allowed(Duration pause) {
+        allowed = pause;
+    }
+
+    /// Whether the migration will not end.
+    boolean isHopeless(Hypervisor.Copying job, Instant now) {
+        return !limit.isZero() && backlog.isStalled(now) && job.pause().compareTo(limit) > 0;
+    }
+
+    /// The hypervisor's estimate ignores what the guest writes meanwhile.
+    boolean endsWithin(Hypervisor.Copying job, Duration time) {
+        return backlog.shrinksQuickly()
+                && job.progress().left().orElse(Long.MAX_VALUE) <= time.toSeconds();
+    }
+}

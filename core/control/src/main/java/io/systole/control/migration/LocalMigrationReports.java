@@ -1,0 +1,86 @@
+package io.systole.control.migration;
+
+import io.systole.cib.status.LastingError;
+import io.systole.cib.status.MigrationReport;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// The reports of this host. Each change of their attribute ends the running transition, so it is written only with news.
+final class LocalMigrationReports {
+    private final Predicate<String> writer;
+    private final Map<String, MigrationReport> published = new LinkedHashMap<>();
+    private final List<MigrationReport> deferred = new ArrayList<>();
+
+    /// The keys of each [LastingError], by transition key.
+    private final Map<String, String> lastingKeys = new HashMap<>();
+
+    private final Set<String> lasting = new HashSet<>();
+
+    /// @param writer sets the attribute, and returns whether that has worked
+    LocalMigrationReports(Predicate<String> writer) {
+        this.writer = writer;
+    }
+
+    /// Takes over what an earlier run of the daemon has written.
+    void adopt(List<MigrationReport> earlier) {
+        earlier.forEach(it -> published.put(it.key(), it));
+    }
+
+    /// Notes which errors outlast their entries. To be called before [#retain].
+    ///
+    /// @param own the migrations that this host has recorded
+    void follow(OperationHistories histories, List<RecordedMigration> own) {
+        for (RecordedMigration it : own)
+            if (it.isDeparture()) lastingKeys.put(it.transitionKey(), LastingError.key(it));
+        lasting.clear();
+        lasting.addAll(lastingKeys.values());
+        for (String key : published.keySet())
+            if (LastingError.isValid(key, histories)) lasting.add(key);
+    }
+
+    /// Drops the reports about other operations with the next change.
+    void retain(Set<String> keys) {
+        lastingKeys.keySet().retainAll(keys);
+        published.keySet().removeIf(it -> !keys.contains(it) && !lasting.contains(it));
+    }
+
+    void publish(MigrationReport report) {
+        if (!report.equals(published.get(report.key()))) write(List.of(report));
+    }
+
+    void defer(MigrationReport report) {
+        deferred.add(report);
+    }
+
+    boolean hasDeferred() {
+        return !deferred.isEmpty();
+    }
+
+    void publishDeferred() {
+        if (!deferred.isEmpty()) write(deferred);
+        deferred.clear();
+    }
+
+    /// Only the history needs the pauses, and it has the earlier ones.
+    private void write(List<MigrationReport> news) {
+        var all = new LinkedHashMap<>(published);
+        all.values().removeIf(MigrationReport.Paused.class::isInstance);
+        for (MigrationReport it : news) {
+            all.put(it.key(), it);
+            String key = lastingKeys.get(it.key());
+            if (key != null && it instanceof MigrationReport.Failed(_, var error))
+                all.put(key, new MigrationReport.Failed(key, error));
+        }
+        if (!writer.test(MigrationReport.format(all.values()))) return;
+        published.clear();
+        published.putAll(all);
+    }
+}

@@ -1,0 +1,230 @@
+package io.systole.control.migration;
+
+import io.systole.cib.status.RecordedMigration;
+import io.systole.control.report.MigrationProgress;
+import io.systole.control.view.Snapshot;
+import io.systole.model.LenientParser;
+import io.systole.scheduler.migrationhistory.UrgentWork;
+import io.systole.scheduler.observe.RunningMigration;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Supervises one `migrate_to` that runs on this host.
+final class OutgoingMigration {
+    /// A migration that is about to end may delay urgent work for so long.
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    /// At its timeout the agent is killed, after which libvirt may keep copying and Xen may leave the guest suspended.
+    private static final Duration BEFORE_TIMEOUT = Duration.ofSeconds(10);
+
+    /// libvirt doesn't answer during the final pause, and doesn't know the guest once it has left.
+    private static final Duration USUAL_SILENCE = Duration.ofSeconds(15);
+
+    /// The controller may take that long to begin the next step of a transition.
+    private static final Duration USUAL_GAP = Duration.ofSeconds(5);
+
+    private final String key;
+    private final boolean wasPlannedByContinuity;
+    private final RunningMigration migration;
+    private final Snapshot before;
+    private final BlockedWork blocked;
+    private final Hypervisor.Guest guest;
+    private final ConvergenceController steering;
+    private final Hypervisor hypervisor;
+    private final LocalMigrationReports reports;
+    private final Consumer<String> log;
+    private final Set<String> logged = new HashSet<>();
+
+    private boolean mayAbort;
+
+    /// Also true if only a deadline of its host forbids other aborts.
+    private boolean mayEndAtTimeout;
+
+    /// A shutdown of its host may shorten it.
+    private Duration timeout;
+
+    /// Calls for an abort only if nothing changes for some time.
+    private Optional<AbortReason> stall = Optional.empty();
+
+    private Instant changedAt;
+    private Optional<AbortReason> demand = Optional.empty();
+    private Optional<Instant> demandedAt = Optional.empty();
+    private Optional<AbortReason> aborted = Optional.empty();
+    private Optional<String> problem = Optional.empty();
+    private @Nullable Instant answeredAt;
+
+    /// @param before the cluster just before it began
+    OutgoingMigration(
+            RecordedMigration operation,
+            RunningMigration migration,
+            Snapshot before,
+            Hypervisor.Guest guest,
+            Hypervisor hypervisor,
+            LocalMigrationReports reports,
+            Consumer<String> log) {
+        this.key = operation.transitionKey();
+        this.wasPlannedByContinuity = operation.isPlannedByContinuity();
+        this.migration = migration;
+        this.before = before;
+        this.blocked = new BlockedWork(before);
+        this.timeout = migration.timeout();
+        this.changedAt = migration.since();
+        this.guest = guest;
+        this.steering = new ConvergenceController(migration.maxPause());
+        this.hypervisor = hypervisor;
+        this.reports = reports;
+        this.log = log;
+    }
+
+    String resource() {
+        return migration.resource();
+    }
+
+    /// The work for which it has been aborted.
+    Optional<UrgentWork> yieldedTo() {
+        return aborted.orElse(null) instanceof AbortReason.Delays(var work)
+                ? Optional.of(work)
+                : Optional.empty();
+    }
+
+    /// Whenever a host joins, the DC rewrites its own history, which erases the record of a running operation. It still waits for
+    /// the result, and plans nothing meanwhile.
+    boolean isHidden(Snapshot now) {
+        return AbortPolicy.hasSameDc(before, now)
+                && AbortPolicy.mayBeHiddenOn(migration.source(), resource(), now.document());
+    }
+
+    /// @param earlier the work for which earlier attempts have been aborted
+    void changed(Snapshot now, List<UrgentWork> earlier) {
+        var running = now.observe().runningMigration(resource());
+        var obstacle = now.observe().abortObstacle(resource(), migration.source());
+        mayEndAtTimeout =
+                AbortPolicy.hasSameDc(before, now)
+                        && wasPlannedByContinuity
+                        && (isHidden(now) || running.isPresent())
+                        && obstacle.filter(it -> it != RunningMigration.Obstacle.SOURCE_LEAVES)
+                                .isEmpty();
+        mayAbort = mayEndAtTimeout && obstacle.isEmpty();
+        running.map(RunningMigration::timeout)
+                .filter(it -> obstacle.isPresent() && it.compareTo(timeout) < 0)
+                .ifPresent(it -> timeout = it);
+        if (!mayAbort) return;
+        blocked.update(now);
+        demand =
+                AbortPolicy.isCancelled(migration, now)
+                                && !AbortPolicy.isCancelled(migration, before)
+                        ? Optional.of(new AbortReason.Cancelled())
+                        : AbortPolicy.reason(blocked.unplanned(), earlier);
+        stall = AbortPolicy.reason(blocked.stalled(), earlier);
+        changedAt = now.now();
+    }
+
+    /// @return the progress, if the hypervisor reports it
+    Optional<MigrationProgress> update(Instant now) {
+        Optional<Hypervisor.Copying> job = job(now);
+        if (aborted.isEmpty()) {
+            job.flatMap(it -> steering.update(it, now)).ifPresent(this::allow);
+            if (mayAbort) reasonToAbort(job, now).ifPresent(this::abort);
+            else if (mayEndAtTimeout) outOfTime(job, now).ifPresent(this::abort);
+        }
+        return job.map(Hypervisor.Copying::progress);
+    }
+
+    private Optional<AbortReason> reasonToAbort(Optional<Hypervisor.Copying> job, Instant now) {
+        return demand.or(() -> stall.filter(_ -> !now.isBefore(changedAt.plus(USUAL_GAP))))
+                .filter(it -> it instanceof AbortReason.Cancelled || !isInGrace(job, now))
+                .or(() -> job.filter(it -> steering.isHopeless(it, now)).map(this::tooBusy))
+                .or(() -> outOfTime(job, now));
+    }
+
+    private Optional<Hypervisor.Copying> job(Instant now) {
+        if (answeredAt == null) answeredAt = now;
+        problem = Optional.empty();
+        return switch (hypervisor.job(guest)) {
+            case Hypervisor.Copying copying -> {
+                answeredAt = now;
+                yield Optional.of(copying);
+            }
+            case Hypervisor.Idle _ -> {
+                answeredAt = now;
+                yield Optional.empty();
+            }
+            case Hypervisor.Unknown(var cause, _) -> {
+                if (now.isAfter(answeredAt.plus(USUAL_SILENCE))) problem = Optional.of(cause);
+                yield Optional.empty();
+            }
+        };
+    }
+
+    /// Why the hypervisor has not answered for longer than is usual.
+    Optional<String> problem() {
+        return problem;
+    }
+
+    private void allow(Duration pause) {
+        switch (hypervisor.allowPause(guest, pause)) {
+            case Hypervisor.Accepted _ -> steering.allowed(pause);
+            case Hypervisor.Refused(var cause) ->
+                    logOnce(
+                            "pause",
+                            "Can't raise the allowed pause of %s: %s. If it does not end, run `virsh migrate-setmaxdowntime DOMAIN %d`."
+                                    .formatted(name(), cause, migration.maxPause().toMillis()));
+        }
+    }
+
+    private boolean isInGrace(Optional<Hypervisor.Copying> job, Instant now) {
+        if (demandedAt.isEmpty()) demandedAt = Optional.of(now);
+        return now.isBefore(demandedAt.get().plus(GRACE))
+                && job.filter(it -> steering.endsWithin(it, GRACE)).isPresent();
+    }
+
+    private AbortReason tooBusy(Hypervisor.Copying job) {
+        String speed = guest.parameters().getOrDefault("migration_speed", "0");
+        return new AbortReason.NeedsPause(
+                job.pause(), migration.maxPause(), LenientParser.atLeast(speed, 0) > 0);
+    }
+
+    private Optional<AbortReason> outOfTime(Optional<Hypervisor.Copying> job, Instant now) {
+        Duration left = Duration.between(now, migration.since().plus(timeout));
+        boolean isLate =
+                left.compareTo(BEFORE_TIMEOUT) <= 0
+                        && job.filter(it -> steering.endsWithin(it, left.minus(GRACE))).isEmpty();
+        return isLate ? Optional.of(new AbortReason.OutOfTime(timeout)) : Optional.empty();
+    }
+
+    /// The report comes first, so that the scheduler has it with the result. A refusal is tried again: the agent may not have
+    /// begun to copy yet.
+    private void abort(AbortReason reason) {
+        reports.publish(reason.report(key));
+        switch (hypervisor.abort(guest)) {
+            case Hypervisor.Accepted _ -> {
+                aborted = Optional.of(reason);
+                log.accept("Aborted %s, because %s.".formatted(name(), reason.describe()));
+            }
+            case Hypervisor.Refused(var cause) ->
+                    logOnce(
+                            "abort",
+                            "Can't abort %s yet, although %s: %s. Retrying every second."
+                                    .formatted(name(), reason.describe(), cause));
+        }
+    }
+
+    /// Whether the result of the operation is due to an abort.
+    boolean wasAborted() {
+        return aborted.isPresent();
+    }
+
+    private String name() {
+        return "the migration of %s to %s".formatted(resource(), migration.target());
+    }
+
+    private void logOnce(String topic, String line) {
+        if (logged.add(topic)) log.accept(line);
+    }
+}

@@ -1,0 +1,242 @@
+package io.systole.control.migration;
+
+import io.systole.cib.Cib;
+import io.systole.cib.config.ResourceDefinition;
+import io.systole.cib.config.ResourceDefinition.GroupDefinition;
+import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
+import io.systole.cib.document.Element;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.edit.DependencyGraph;
+import io.systole.control.report.Autostart;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MigrationProblem.Kind;
+import io.systole.control.report.MissedPrecheck;
+import io.systole.control.report.MissedPrecheck.Reason;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides what a host checks before migrations, and which results of all hosts are problems.
+public final class PrecheckPolicy {
+    private PrecheckPolicy() {}
+
+    /// The resources whose migrations are checked. Other agents have a parameter `config`, too.
+    public static Set<String> vms(Cib cib) {
+        return cib.configuration().resources().stream()
+                .flatMap(PrecheckPolicy::singlePrimitives)
+                .filter(it -> it.agent().isLibvirtOrXen())
+                .map(PrimitiveDefinition::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Stream<PrimitiveDefinition> singlePrimitives(ResourceDefinition resource) {
+        return switch (resource) {
+            case PrimitiveDefinition primitive -> Stream.of(primitive);
+            case GroupDefinition group ->
+                    group.members().stream().flatMap(PrecheckPolicy::singlePrimitives);
+            case ResourceDefinition.CloneDefinition _, ResourceDefinition.BundleDefinition _ ->
+                    Stream.empty();
+        };
+    }
+
+    /// The VMs that name a definition.
+    public static List<Hypervisor.Guest> defined(Snapshot cluster, NodeName host) {
+        return guests(cluster, host, _ -> true);
+    }
+
+    /// Those of them that run, and may migrate live.
+    public static List<Hypervisor.Guest> guests(Snapshot cluster, NodeName host) {
+        return guests(cluster, host, it -> it.migratable() && !it.nodes().isEmpty());
+    }
+
+    private static List<Hypervisor.Guest> guests(
+            Snapshot cluster, NodeName host, Predicate<PrimitiveState> which) {
+        Observation observed = cluster.observe();
+        Set<String> vms = vms(cluster.cib());
+        return observed.primitives().stream()
+                .filter(it -> vms.contains(it.id()) && which.test(it))
+                .map(it -> new Hypervisor.Guest(it.id(), observed.parameters(it.id(), host)))
+                .filter(it -> it.definition().isPresent())
+                .toList();
+    }
+
+    /// Those of the VMs whose files must be on the host now. Storage or a bridge that the cluster starts with the VM would look
+    /// missing.
+    public static List<Hypervisor.Guest> checkable(
+            List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
+        var needs = new DependencyGraph(cluster.cib());
+        Set<String> ready =
+                cluster.observe().primitives().stream()
+                        .filter(it ->
+                                it.nodes().contains(host)
+                                        && it.pending()
+                                                .filter(pending -> pending.task().changesState())
+                                                .isEmpty()
+                                        && !it.failed())
+                        .map(PrimitiveState::id)
+                        .collect(Collectors.toSet());
+        Set<String> machines = new HashSet<>(cluster.observe().configured().machines());
+        return guests.stream()
+                .filter(vm ->
+                        needs.localNeeds(vm.resource()).stream()
+                                .allMatch(it -> ready.contains(it) || machines.contains(it)))
+                .toList();
+    }
+
+    /// Those of the VMs that run on the host. Only their connections start there.
+    public static List<Hypervisor.Guest> local(
+            List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
+        Set<String> here =
+                cluster.observe().primitives().stream()
+                        .filter(it -> it.nodes().contains(host) && !it.migration().isOutOfSight())
+                        .map(PrimitiveState::id)
+                        .collect(Collectors.toSet());
+        return guests.stream().filter(it -> here.contains(it.resource())).toList();
+    }
+
+    public static List<MissedPrecheck> missed(Map<NodeName, HostPrecheckStatus> answers) {
+        var missed = new ArrayList<MissedPrecheck>();
+        answers.forEach((host, answer) -> {
+            switch (answer) {
+                case HostPrecheckStatus.Current _ -> {}
+                case HostPrecheckStatus.Late _ ->
+                        missed.add(MissedPrecheck.of(Reason.LATE, host, ""));
+                case HostPrecheckStatus.NotAsked(_, var error) ->
+                        missed.add(MissedPrecheck.of(Reason.NOT_ASKED, host, error));
+                case HostPrecheckStatus.Restarting _ ->
+                        missed.add(MissedPrecheck.of(Reason.RESTARTING, host, ""));
+                case HostPrecheckStatus.Ended _ ->
+                        missed.add(MissedPrecheck.of(Reason.ENDED, host, ""));
+                case HostPrecheckStatus.Missing _ ->
+                        missed.add(MissedPrecheck.of(Reason.NO_REPORT, host, ""));
+            }
+            missed.addAll(missed(host, answer.results()));
+        });
+        return missed;
+    }
+
+    /// Those that the host has reported itself.
+    public static List<MissedPrecheck> missed(NodeName host, List<PrecheckResult> results) {
+        var vms = new LinkedHashMap<MissedPrecheck, List<String>>();
+        for (PrecheckResult result : results)
+            if (result
+                    instanceof
+                    PrecheckResult.Unchecked(var vm, var reason, var target, var detail)) {
+                var check =
+                        new MissedPrecheck(reason, Optional.of(host), List.of(), target, detail);
+                List<String> alike = vms.computeIfAbsent(check, _ -> new ArrayList<>());
+                if (!vm.equals(PrecheckResult.Unchecked.ALL)) alike.add(vm);
+            }
+        return vms.entrySet().stream()
+                .map(it -> it.getKey().about(List.copyOf(it.getValue())))
+                .toList();
+    }
+
+    public static List<Autostart> autostarts(Map<NodeName, List<PrecheckResult>> results) {
+        var found = new ArrayList<Autostart>();
+        results.forEach((host, all) -> {
+            for (PrecheckResult result : all)
+                if (result instanceof PrecheckResult.Autostarts(var vm, var file))
+                    found.add(new Autostart(vm, host, file));
+        });
+        return found;
+    }
+
+    /// @param results by the host that has reported them
+    public static List<MigrationProblem> problems(
+            Map<NodeName, List<PrecheckResult>> results, Element document) {
+        if (results.isEmpty()) return List.of();
+        var active = ActiveOnHost.in(document);
+        var places = new HashMap<String, NodeName>();
+        for (NodeName host : results.keySet())
+            for (String resource : active.on(host)) places.putIfAbsent(resource, host);
+        var atSource = new HashMap<String, List<PrecheckResult>>();
+        results.forEach((host, all) ->
+                all.stream()
+                        .filter(it -> host.equals(places.get(it.resource())))
+                        .forEach(it ->
+                                atSource.computeIfAbsent(it.resource(), _ -> new ArrayList<>())
+                                        .add(it)));
+        var problems = new ArrayList<MigrationProblem>();
+        results.forEach((host, all) -> {
+            for (PrecheckResult result : all)
+                problem(
+                                result,
+                                host,
+                                Optional.ofNullable(places.get(result.resource())),
+                                atSource.getOrDefault(result.resource(), List.of()))
+                        .ifPresent(problems::add);
+        });
+        // The copies of a managed definition are compared by their versions.
+        var notes = DefinitionNotes.all(document);
+        problems.removeIf(it ->
+                it.kind() == Kind.DEFINITION_DIFFERS
+                        && notes.getOrDefault(it.resource(), DefinitionNotes.NONE)
+                                .version()
+                                .isPresent());
+        return List.copyOf(problems);
+    }
+
+    private static Optional<MigrationProblem> problem(
+            PrecheckResult result,
+            NodeName host,
+            Optional<NodeName> source,
+            List<PrecheckResult> atSource) {
+        boolean isSource = source.equals(Optional.of(host));
+        return switch (result) {
+            case PrecheckResult.Unchecked _, PrecheckResult.Autostarts _, PrecheckResult.Found _ ->
+                    Optional.empty();
+            case PrecheckResult.Unreachable(var vm, var target, var error) ->
+                    Optional.of(new MigrationProblem(vm, target, Kind.UNREACHABLE, error))
+                            .filter(_ -> isSource);
+            // What the guest runs without, it doesn't need: a bridge may be isolated on purpose,
+            // and a disk may have been detached.
+            case PrecheckResult.Lacks(var vm, var kind, var subject) ->
+                    Optional.of(new MigrationProblem(vm, host, kind, subject))
+                            .filter(_ ->
+                                    !isSource
+                                            && (kind == Kind.DEFINITION_MISSING
+                                                    || !atSource.contains(result)));
+            case PrecheckResult.Defined there ->
+                    atSource.stream()
+                            .filter(PrecheckResult.Defined.class::isInstance)
+                            .findFirst()
+                            .flatMap(here ->
+                                    difference(
+                                            (PrecheckResult.Defined) here,
+                                            there,
+                                            source.orElseThrow(),
+                                            host));
+        };
+    }
+
+    private static Optional<MigrationProblem> difference(
+            PrecheckResult.Defined here,
+            PrecheckResult.Defined there,
+            NodeName source,
+            NodeName target) {
+        if (!here.domain().equals(there.domain()))
+            return Optional.of(
+                    new MigrationProblem(
+                            there.resource(), target, Kind.OTHER_NAME, there.domain()));
+        return here.equals(there)
+                ? Optional.empty()
+                : Optional.of(
+                        new MigrationProblem(
+                                there.resource(), target, Kind.DEFINITION_DIFFERS, source.value()));
+    }
+}

@@ -1,0 +1,40 @@
+package io.systole.control.migration;
+
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedPrecheck;
+import io.systole.control.report.VmFinding;
+import io.systole.model.NodeName;
+import java.util.Optional;
+
+/// One line of what a host reports about a VM.
+public sealed interface PrecheckResult {
+    String resource();
+
+    /// @param checksum of the definition without comments and white space
+    record Defined(String resource, String checksum, String domain) implements PrecheckResult {}
+
+    /// Something is wrong on the host that reports it.
+    record Lacks(String resource, MigrationProblem.Kind kind, String subject)
+            implements PrecheckResult {}
+
+    /// The host starts the VM when it boots, because of this file.
+    record Autostarts(String resource, String file) implements PrecheckResult {}
+
+    record Found(String resource, VmFinding.Kind kind, String subject) implements PrecheckResult {}
+
+    record Unreachable(String resource, NodeName target, String error) implements PrecheckResult {}
+
+    /// The host could not make a check.
+    ///
+    /// @param resource [#ALL] if it may concern any VM
+    /// @param target   of a connection
+    record Unchecked(
+            String resource, MissedPrecheck.Reason reason, Optional<NodeName> target, String detail)
+            implements PrecheckResult {
+        public static final String ALL = "*";
+
+        public static Unchecked of(String resource, MissedPrecheck.Reason reason, String detail) {
+            return new Unchecked(resource, reason, Optional.empty(), detail);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.systole.control.output;
+
+import io.systole.control.report.LeftoverDomain;
+import io.systole.control.report.VmFinding;
+import io.systole.control.status.ClusterStatus;
+import io.systole.control.status.PlacedResource;
+import io.systole.control.status.PlacedResource.Migration;
+import io.systole.control.status.PlacedResource.State;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What `StatusTable` shows of a virtual machine.
+///
+/// @param target where it migrates to
+/// @param share  how much of the migration is done, in percent, if known
+/// @param lasted how long the migration has lasted, if known
+/// @param details of the migration, such as its timeout
+public record VmRow(
+        String name,
+        Optional<NodeName> host,
+        State state,
+        Optional<NodeName> target,
+        Optional<Integer> share,
+        Optional<String> note,
+        Optional<Duration> lasted,
+        List<String> details,
+        boolean isSuspended) {
+    public VmRow(
+            String name,
+            Optional<NodeName> host,
+            State state,
+            Optional<NodeName> target,
+            Optional<Integer> share) {
+        this(
+                name,
+                host,
+                state,
+                target,
+                share,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                false);
+    }
+
+    static VmRow of(PlacedResource resource) {
+        return of(resource, resource.note(), Optional.empty(), false);
+    }
+
+    static VmRow of(PlacedResource machine, ClusterStatus status) {
+        String summary = status.protection().sentence();
+        return of(
+                machine,
+                machine.note().map(it -> hasNote(summary, machine.id(), it) ? "see above" : it),
+                machine.migration()
+                        .map(it -> Duration.between(it.began(), status.at()))
+                        .filter(Duration::isPositive),
+                LeftoverDomain.about(machine.id(), status.troubles()).stream()
+                                .anyMatch(it -> it.kind() == LeftoverDomain.Kind.SUSPENDED)
+                        || status.findings().stream()
+                                .anyMatch(it ->
+                                        it.kind() == VmFinding.Kind.PAUSED
+                                                && it.resource().equals(machine.id())));
+    }
+
+    private static VmRow of(
+            PlacedResource machine,
+            Optional<String> note,
+            Optional<Duration> lasted,
+            boolean isSuspended) {
+        return new VmRow(
+                machine.id(),
+                machine.host(),
+                machine.state(),
+                machine.migration().map(Migration::to),
+                machine.migration().flatMap(Migration::share).map(share -> (int) (share * 100)),
+                note,
+                lasted,
+                machine.migration().map(VmRow::details).orElse(List.of()),
+                isSuspended);
+    }
+
+    private static boolean hasNote(String summary, String vm, String note) {
+        return summary.contains(vm + " is in doubt: " + note)
+                || summary.contains(vm + " is unhealthy: " + note);
+    }
+
+    private static List<String> details(Migration migration) {
+        var details = new ArrayList<String>();
+        migration.round().ifPresent(it -> details.add("round " + it));
+        migration.throttle().ifPresent(it -> details.add("throttled by %d %%".formatted(it)));
+        migration.limit().ifPresent(it -> details.add("timeout %d s".formatted(it)));
+        return details;
+    }
+}

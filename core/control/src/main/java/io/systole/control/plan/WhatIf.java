@@ -1,0 +1,37 @@
+package io.systole.control.plan;
+
+import io.systole.cib.document.Element;
+import io.systole.control.request.Request;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import java.util.Collection;
+import java.util.List;
+
+/// Changes and failures that are only supposed, to see what would follow.
+///
+/// @param requests         made one after the other
+/// @param lost             hosts that are lost
+/// @param failedMigrations resources whose first live migration fails
+public record WhatIf(List<Request> requests, List<NodeName> lost, List<String> failedMigrations) {
+
+    public static WhatIf of(Request request) {
+        return new WhatIf(List.of(request), List.of(), List.of());
+    }
+
+    /// The cluster as if all that had just happened, before anything follows from it.
+    Snapshot in(Snapshot cluster) {
+        Element document = cluster.document();
+        for (Request request : requests) document = request.in(cluster.with(document));
+        Snapshot changed = cluster.with(document);
+        return lost.isEmpty() ? changed : changed.withLost(lost);
+    }
+
+    /// The live migrations of these resources, as the simulator wants operations that fail.
+    static List<String> failures(List<NodeName> hosts, Collection<String> resources) {
+        return resources.stream()
+                .flatMap(resource ->
+                        hosts.stream()
+                                .map(host -> "%s_migrate_to_0@%s=1".formatted(resource, host)))
+                .toList();
+    }
+}

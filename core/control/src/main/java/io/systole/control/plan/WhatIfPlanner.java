@@ -1,0 +1,308 @@
+package io.systole.control.plan;
+
+import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.ConfigurationDifference;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.MigrationRule;
+import io.systole.control.plan.PlanReport.Blocker;
+import io.systole.control.plan.PlanReport.Manner;
+import io.systole.control.plan.PlanReport.PlannedOutage;
+import io.systole.control.plan.PlanReport.PlannedStep;
+import io.systole.control.request.ChangePlan;
+import io.systole.control.request.ChangePlan.Verdict;
+import io.systole.control.request.RelocateResource;
+import io.systole.control.request.Request;
+import io.systole.control.request.RequestedStop;
+import io.systole.control.request.ResourceRequest;
+import io.systole.control.request.RestoreConfiguration;
+import io.systole.control.status.ClusterStatus;
+import io.systole.control.text.ImpactText;
+import io.systole.control.text.NameLookup;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.Restart;
+import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.migrationhistory.UncertainVm;
+import io.systole.scheduler.outage.HeldResource;
+import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.Simulation;
+import io.systole.simulator.TransitionForecast;
+import io.systole.simulator.audit.LossSimulation;
+import io.systole.simulator.remedy.AdvisedAnswer;
+import io.systole.simulator.remedy.AdvisedImpact;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Fix;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Follows a supposition through all transitions that it leads to.
+final class WhatIfPlanner {
+    private final Snapshot before;
+    private final WhatIf what;
+    private final List<Request> accepted = new ArrayList<>();
+    private final List<Blocker> refused = new ArrayList<>();
+    private final List<String> objections = new ArrayList<>();
+    private final Set<String> single;
+    private final List<PlannedStep> steps = new ArrayList<>();
+    private final List<PlannedOutage> outages = new ArrayList<>();
+    private Duration now = Duration.ZERO;
+    private boolean isPlannedOutage;
+
+    WhatIfPlanner(Snapshot before, WhatIf what) {
+        this.before = before;
+        this.what = what;
+        this.single = before.cib().resources().single();
+        for (Request request : what.requests()) {
+            Optional<String> objection =
+                    request.objection(before.document())
+                            .filter(_ -> request instanceof ResourceRequest);
+            if (objection.isPresent()) objections.add(objection.get());
+            else refusal(request).ifPresentOrElse(refused::add, () -> accepted.add(request));
+        }
+    }
+
+    /// A move that the cluster would not accept.
+    private Optional<Blocker> refusal(Request request) {
+        if (!isMove(request) || !(request instanceof ResourceRequest move)) return Optional.empty();
+        return ActiveOnHost.hosts(before.document(), move.resource()).stream()
+                .findFirst()
+                .flatMap(host ->
+                        ChangePlan.of(before, move)
+                                .refusal(move, false)
+                                .map(reason ->
+                                        new Blocker(
+                                                move.resource(),
+                                                host,
+                                                reason.replaceAll("\\s*\n\\s*", " "),
+                                                List.of(),
+                                                reason)));
+    }
+
+    private static boolean isMove(Request request) {
+        return request instanceof Request.MigrateResource || request instanceof RelocateResource;
+    }
+
+    PlanReport make() {
+        var possible = new WhatIf(accepted, what.lost(), what.failedMigrations());
+        Snapshot cluster = possible.in(before);
+        boolean isChange = !CibValues.isSame(before.document(), cluster.document());
+        Schedule schedule = cluster.schedule();
+        var first = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
+        // No plain forecast: migrations fail, time passes and requests end on the way.
+        for (int round = 0; round < TransitionForecast.MOST_TRANSITIONS; round++) {
+            Optional<Instant> retry = schedule.nextRetry().filter(_ -> isAnyToRetry());
+            if (schedule.graph().hasWork()) {
+                Set<String> failing = yetToFail();
+                add(schedule, cluster, failing);
+                Cib after = Simulation.after(schedule, WhatIf.failures(cluster.hosts(), failing));
+                cluster = later(withoutStops(after.root()));
+            } else if (retry.isPresent()) {
+                now = Duration.between(before.now(), retry.get());
+                cluster = later(cluster.document());
+            } else break;
+            schedule = cluster.schedule();
+        }
+        List<AdvisedAnswer<HeldResource>> stays = Advisor.stays(schedule);
+        var blockers = new ArrayList<>(refused);
+        stays.forEach(it -> blockers.add(blocker(it)));
+        for (UncertainVm it : first.blockingDoubts())
+            if (blockers.stream().noneMatch(known -> known.vm().equals(it.resource())))
+                blockers.add(
+                        new Blocker(
+                                it.resource(),
+                                it.node(),
+                                it.because(),
+                                List.of(it.remedy()),
+                                it.fact()));
+        List<String> refusals = refusals();
+        var view = ClusterView.atRest(cluster);
+        return new PlanReport(
+                verdict(!blockers.isEmpty() || !refusals.isEmpty(), isChange),
+                summary(first.impact().doubts().size()),
+                now.toSeconds(),
+                List.copyOf(steps),
+                outages.stream().map(this::complete).toList(),
+                List.copyOf(blockers),
+                refusals,
+                cancelled(),
+                first.overriddenPins().stream().map(ChangePlan.OverriddenPin::resource).toList(),
+                Stream.concat(
+                                objections.stream(),
+                                accepted.stream().flatMap(request -> first.notes(request).stream()))
+                        .distinct()
+                        .toList(),
+                accepted.stream().anyMatch(RestoreConfiguration.class::isInstance)
+                        ? ConfigurationDifference.between(before.document(), first.changed())
+                        : List.of(),
+                what.requests().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(
+                                what.requests().stream()
+                                        .map(Request::command)
+                                        .collect(Collectors.joining(" && "))),
+                ClusterStatus.of(cluster, view, Map.of()));
+    }
+
+    /// Each request meets those of the earlier ones. What keeps a drain from its end is among the blockers.
+    private List<String> refusals() {
+        var refusals = new ArrayList<>(refused.stream().map(Blocker::reason).toList());
+        Snapshot cluster = before;
+        for (Request request : accepted)
+            if (!request.isChecked() && !isMove(request)) {
+                var plan = ChangePlan.of(cluster, request);
+                plan.refusal(request, false).ifPresent(refusals::add);
+                cluster = plan.after();
+            }
+        return List.copyOf(refusals);
+    }
+
+    // ---- Transitions.
+
+    private Snapshot later(Element document) {
+        return new Snapshot(document, before.now().plus(now), before.choice(), before.reports());
+    }
+
+    /// What is restarted may start again as soon as it is down.
+    private Element withoutStops(Element document) {
+        Element changed = document;
+        for (Request request : accepted)
+            if (request.stopped().isPresent())
+                changed = Restart.end(changed, request.stopped().get());
+        return changed;
+    }
+
+    private Set<String> yetToFail() {
+        var failing = new HashSet<>(what.failedMigrations());
+        for (PlannedStep step : steps) if (step.fails()) failing.remove(step.vm());
+        return failing;
+    }
+
+    private boolean isAnyToRetry() {
+        return steps.stream()
+                .filter(PlannedStep::fails)
+                .filter(failed -> !isMigrateRequested(failed.vm()))
+                .anyMatch(failed ->
+                        steps.stream()
+                                .noneMatch(step -> step.vm().equals(failed.vm()) && !step.fails()));
+    }
+
+    /// Such a request ends when its migration fails.
+    private boolean isMigrateRequested(String vm) {
+        return accepted.stream()
+                .anyMatch(it ->
+                        it instanceof Request.MigrateResource(var resource, _)
+                                && NameLookup.parts(before.document(), resource).contains(vm));
+    }
+
+    private void add(Schedule schedule, Snapshot cluster, Set<String> failing) {
+        AdvisedImpact impact = impact(schedule, cluster);
+        var transition = PlannedTransition.of(schedule, impact, cluster, now, single, failing);
+        // A failure ends a transition. What had not begun by then is planned once more.
+        for (PlannedStep step : transition.steps())
+            steps.removeIf(old -> !old.fails() && isSame(old.vm(), old.from(), step));
+        steps.addAll(transition.steps());
+        for (PlannedOutage outage : transition.outages())
+            outages.removeIf(
+                    old -> old.vm().equals(outage.vm()) && old.from().equals(outage.from()));
+        outages.addAll(transition.outages());
+        isPlannedOutage |= impact.report().outages().stream().anyMatch(Outage::isPlanned);
+        now = transition.ends();
+    }
+
+    private static boolean isSame(String vm, Optional<NodeName> from, PlannedStep step) {
+        return step.vm().equals(vm) && step.from().isPresent() && step.from().equals(from);
+    }
+
+    private AdvisedImpact impact(Schedule schedule, Snapshot cluster) {
+        boolean isFirst = now.isZero() && steps.isEmpty();
+        ImpactReport impact =
+                isFirst && !what.lost().isEmpty()
+                        ? LossSimulation.impact(schedule, before.observe())
+                        : schedule.impact();
+        var stopped = accepted.stream().flatMap(it -> it.stopped().stream()).toList();
+        for (String resource : stopped) impact = RequestedStop.of(cluster, resource, impact);
+        return stopped.isEmpty()
+                ? AdvisedImpact.of(impact, () -> Advisor.of(before.schedule()).supposing(schedule))
+                : AdvisedImpact.withoutFixes(impact);
+    }
+
+    // ---- The report.
+
+    private Verdict verdict(boolean isBlocked, boolean isChange) {
+        if (isBlocked) return Verdict.BLOCKED;
+        if (isPlannedOutage) return Verdict.OUTAGE;
+        return steps.isEmpty() && !isChange ? Verdict.NOTHING : Verdict.LIVE;
+    }
+
+    private String summary(int doubts) {
+        long live =
+                steps.stream().filter(step -> step.how() == Manner.LIVE && !step.fails()).count();
+        return ImpactText.count(live, outages.size(), doubts);
+    }
+
+    private static Blocker blocker(AdvisedAnswer<HeldResource> advised) {
+        HeldResource stay = advised.answer();
+        return new Blocker(
+                stay.resource(),
+                stay.node(),
+                stay.because(),
+                Fix.lines(advised.fix()),
+                stay.kind());
+    }
+
+    /// What has not left yet when a drain ends.
+    private List<String> cancelled() {
+        return accepted.stream()
+                .flatMap(request ->
+                        request instanceof Request.UndrainHosts(var hosts, _)
+                                ? hosts.stream()
+                                : Stream.empty())
+                .filter(host -> Drain.isOn(before.document(), host))
+                .flatMap(host ->
+                        Drain.ran(before.document(), host).stream()
+                                .filter(resource -> isStaying(resource, host)))
+                .toList();
+    }
+
+    private boolean isStaying(String resource, NodeName host) {
+        List<String> parts = NameLookup.parts(before.document(), resource);
+        return MigrationRule.isThere(before.document(), resource, host)
+                && steps.stream()
+                        .filter(step -> parts.contains(step.vm()))
+                        .noneMatch(step -> step.from().filter(host::equals).isPresent());
+    }
+
+    /// Fills in how long a resource is down that starts again in a later transition.
+    private PlannedOutage complete(PlannedOutage outage) {
+        if (outage.seconds().isPresent() || outage.to().isEmpty()) return outage;
+        Optional<PlannedStep> stop = find(outage.vm(), Manner.STOP);
+        Optional<Long> seconds =
+                find(outage.vm(), Manner.START)
+                        .flatMap(start ->
+                                stop.map(it -> start.starts() + start.takes() - it.starts()));
+        return new PlannedOutage(
+                outage.vm(),
+                outage.from(),
+                outage.to(),
+                seconds,
+                outage.reason(),
+                outage.remedies());
+    }
+
+    private Optional<PlannedStep> find(String vm, Manner how) {
+        return steps.stream().filter(step -> step.vm().equals(vm) && step.how() == how).findFirst();
+    }
+}

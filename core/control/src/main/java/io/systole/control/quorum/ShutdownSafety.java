@@ -1,0 +1,46 @@
+package io.systole.control.quorum;
+
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+
+/// Whether the cluster can do without the votes of a host.
+public sealed interface ShutdownSafety {
+
+    /// @param waitsForAll the other hosts would not regain the quorum after a restart, while this one is off
+    record Harmless(boolean waitsForAll) implements ShutdownSafety {}
+
+    /// @param others hosts that may go at any time, and are not counted either
+    /// @param left   the votes without them all
+    record CostsQuorum(List<NodeName> others, int left, int needed, QuorumLoss then)
+            implements ShutdownSafety {
+        /// The votes would suffice for Corosync, but not for SBD.
+        public boolean isOnlyForSbd() {
+            return left >= needed;
+        }
+    }
+
+    /// Exactly half of the votes would be left, and `auto_tie_breaker` decides.
+    record Tie() implements ShutdownSafety {}
+
+    /// Corosync has not reported its votes.
+    record Unknown() implements ShutdownSafety {}
+
+    default boolean isHarmless() {
+        return this instanceof Harmless;
+    }
+
+    /// @param others hosts that may go at any time
+    static ShutdownSafety of(
+            NodeName host, List<NodeName> others, Optional<Votes> known, QuorumLoss then) {
+        if (then == QuorumLoss.IGNORE) return new Harmless(false);
+        if (known.isEmpty()) return new Unknown();
+        Votes votes = known.get();
+        Votes left = votes.without(others).without(List.of(host));
+        if (left.isQuorum() && !then.resetsDespiteQuorum(left))
+            return new Harmless(votes.waitForAll());
+        if (left.isTie()) return new Tie();
+        return new CostsQuorum(
+                others.stream().filter(votes::has).toList(), left.total(), votes.needed(), then);
+    }
+}

@@ -1,0 +1,63 @@
+package io.systole.control.report;
+
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What the hosts have found out about themselves.
+///
+/// @param boots an id that changes with each boot, by the name of each host whose `systoled` runs or restarts
+/// @param schedulers the hosts whose scheduler has reported that it is Systole
+/// @param missed the checks whose problems would not be known
+public record HostPrechecks(
+        List<MigrationProblem> problems,
+        Map<String, String> boots,
+        List<NodeName> schedulers,
+        List<LoadReport> loads,
+        List<MissedPrecheck> missed,
+        List<Autostart> autostarts,
+        List<VmFinding> findings) {
+    /// Of a document without a cluster.
+    public static final HostPrechecks NONE =
+            new HostPrechecks(List.of(), Map.of(), List.of(), List.of());
+
+    /// All checks have run.
+    public HostPrechecks(
+            List<MigrationProblem> problems,
+            Map<String, String> boots,
+            List<NodeName> schedulers,
+            List<LoadReport> loads) {
+        this(problems, boots, schedulers, loads, List.of(), List.of(), List.of());
+    }
+
+    public static HostPrechecks unreadable(String error) {
+        var all =
+                new MissedPrecheck(
+                        MissedPrecheck.Reason.REPORTS_UNREADABLE,
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        error);
+        return new HostPrechecks(
+                List.of(), Map.of(), List.of(), List.of(), List.of(all), List.of(), List.of());
+    }
+
+    public Optional<String> boot(NodeName host) {
+        return Optional.ofNullable(boots.get(host.value()));
+    }
+
+    /// The same findings, after a request for new ones has failed.
+    public HostPrechecks notRepeated(String error) {
+        var all = new ArrayList<>(missed);
+        for (String host : boots.keySet())
+            all.add(MissedPrecheck.of(MissedPrecheck.Reason.NOT_ASKED, new NodeName(host), error));
+        return new HostPrechecks(problems, boots, schedulers, loads, all, autostarts, findings);
+    }
+
+    /// Whether its `systoled` has just ended.
+    public boolean isRestarting(NodeName host) {
+        return missed.contains(MissedPrecheck.of(MissedPrecheck.Reason.RESTARTING, host, ""));
+    }
+}

@@ -1,0 +1,21 @@
+package io.systole.control.report;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/// Whether a command is there to do the work of a maintenance run. It holds a lease outside of the CIB, because each change of the
+/// CIB aborts a transition.
+public enum RunCommandState {
+    RUNNING,
+    GONE,
+    UNKNOWN;
+
+    /// Each renewal is a line in the log of every host.
+    public static final Duration RENEWAL = Duration.ofMinutes(1);
+
+    private static final Duration LEASE = Duration.ofSeconds(150);
+
+    public static RunCommandState of(Instant renewed, Instant now) {
+        return renewed.plus(LEASE).isAfter(now) ? RUNNING : GONE;
+    }
+}

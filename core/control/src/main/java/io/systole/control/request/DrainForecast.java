@@ -1,0 +1,137 @@
+package io.systole.control.request;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.MigrationRule;
+import io.systole.control.edit.PlacementPin;
+import io.systole.control.quorum.ShutdownSafety;
+import io.systole.control.text.HostStateText;
+import io.systole.control.text.ShutdownText;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// How the drain of hosts, or its end, will turn out, and how far it has come.
+public final class DrainForecast {
+
+    private DrainForecast() {}
+
+    /// Why hosts will not get empty, if that is certain.
+    public static Optional<String> obstacles(ChangePlan plan, List<NodeName> hosts) {
+        Snapshot cluster = plan.before().with(plan.changed());
+        boolean mayStay =
+                !plan.impact().stays().isEmpty()
+                        || !plan.blockingDoubts().isEmpty()
+                        || cluster.observe().primitives().stream().anyMatch(it -> !it.managed());
+        if (!mayStay) return Optional.empty();
+        var end = ClusterView.atRest(cluster.atRest());
+        var obstacles = new ArrayList<String>();
+        for (NodeName host : hosts)
+            if (end.host(host) instanceof HostState.Blocked blocked
+                    && !blocked.awaitsRetry()
+                    && !blocked.awaitsMigration())
+                obstacles.add(HostStateText.blocked(host, blocked));
+        return obstacles.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", obstacles));
+    }
+
+    /// About the hosts that can't be shut down when they are empty.
+    public static List<String> quorum(ChangePlan plan, List<NodeName> hosts) {
+        var notes = new ArrayList<String>();
+        var view = ClusterView.unsettled(plan.before().with(plan.changed()));
+        for (NodeName host : hosts) {
+            ShutdownSafety shutdown = view.shutdown(host);
+            if (!shutdown.isHarmless())
+                notes.add(
+                        "%s %s. %s"
+                                .formatted(
+                                        host,
+                                        ShutdownText.brief(shutdown),
+                                        ShutdownText.note(host, shutdown).orElseThrow()));
+        }
+        return notes;
+    }
+
+    /// About what ran on the hosts, and is not brought back by the first transition.
+    static List<String> leftElsewhere(ChangePlan plan, List<NodeName> hosts) {
+        Element document = plan.before().document();
+        var notes = new ArrayList<String>();
+        for (NodeName host : hosts)
+            for (String resource : Drain.ran(document, host)) {
+                List<NodeName> places = ActiveOnHost.hosts(document, resource);
+                if (places.isEmpty()
+                        || places.contains(host)
+                        || plan.leaves(resource, places.getFirst())) continue;
+                var defects = plan.defectsOfMove(resource, host);
+                if (!defects.isEmpty()) {
+                    notes.add(
+                            "%s is left on %s. %s %s"
+                                    .formatted(
+                                            resource,
+                                            places.getFirst(),
+                                            defects.getFirst().sentence(),
+                                            defects.getFirst().advice()));
+                    continue;
+                }
+                if (MigrationRule.isUnderWay(plan.changed(), resource)) {
+                    notes.add(
+                            "%s comes back live if %s can take it once its clones have started."
+                                    .formatted(resource, host));
+                    continue;
+                }
+                boolean isPinned =
+                        PlacementPin.of(document, resource, plan.before().now()).stream()
+                                .anyMatch(wish -> wish.kind() == PlacementPin.Kind.PIN);
+                notes.add(
+                        "%s is left on %s: ".formatted(resource, places.getFirst())
+                                + (isPinned
+                                        ? "it is pinned."
+                                        : "it can't come back without an interruption. To accept that: systole relocate %s %s"
+                                                .formatted(resource, host)));
+            }
+        return notes;
+    }
+
+    static Progress progress(ClusterView view, List<NodeName> hosts) {
+        var ready = new ArrayList<String>();
+        var blocked = new ArrayList<String>();
+        var waiting = new ArrayList<String>();
+        boolean isUnderWay = false;
+        for (NodeName host : hosts) {
+            switch (view.host(host)) {
+                case HostState.Off() when view.snapshot().fencing(host).isPresent() ->
+                        blocked.add(HostStateText.why(view, host));
+                case HostState.Off() when view.shutdown(host).isHarmless() ->
+                        ready.add(host + " is safe to power off.");
+                case HostState.Empty(), HostState.Off() ->
+                        ready.add(ShutdownText.ofEmpty(host, view.shutdown(host)));
+                case HostState.Draining _ -> isUnderWay = true;
+                case HostState.Blocked it when it.isInDoubt() ->
+                        (it.awaitsMigration() ? waiting : blocked)
+                                .add(HostStateText.blocked(host, it));
+                case HostState.Blocked it ->
+                        (it.isWorthWaitingFor() ? waiting : blocked)
+                                .add(
+                                        HostStateText.blocked(host, it)
+                                                + (it.nextTry().isPresent() && !it.awaitsRetry()
+                                                        ? " The scheduler will check again."
+                                                        : ""));
+                case HostState.Lost() -> blocked.add(HostStateText.why(view, host));
+                case HostState.ShuttingDown _ -> isUnderWay = true;
+                case HostState.Active(), HostState.Refilling _ ->
+                        blocked.add(host + " is in service: its drain was ended meanwhile.");
+            }
+        }
+        if (isUnderWay) return new Progress.UnderWay("");
+        if (!waiting.isEmpty()) return new Progress.UnderWay(String.join("\n", waiting));
+        if (!blocked.isEmpty()) return new Progress.Blocked(String.join("\n", blocked));
+        ready.add("Next, after the work: " + new Request.UndrainHosts(hosts, false).command());
+        return hosts.stream().allMatch(host -> view.shutdown(host).isHarmless())
+                ? new Progress.Done(String.join("\n", ready))
+                : new Progress.MustStayOn(String.join("\n", ready));
+    }
+}

@@ -1,0 +1,32 @@
+package io.systole.control.review;
+
+import java.util.Optional;
+
+/// What would have become of a resource under `continuity`, by a simulation.
+///
+/// @param assumption on which the verdict rests, and which the inputs can't tell
+public record ContinuityOutcome(Verdict verdict, Optional<Assumption> assumption) {
+    static final ContinuityOutcome SAME = new ContinuityOutcome(Verdict.SAME, Optional.empty());
+    static final ContinuityOutcome UNKNOWN =
+            new ContinuityOutcome(Verdict.UNKNOWN, Optional.empty());
+
+    public enum Verdict {
+        GOES_ON,
+        /// It keeps running, because a move waits for consent.
+        HELD,
+        SAME,
+        UNKNOWN
+    }
+
+    /// About the resource of the [InterruptionOrigin].
+    public enum Assumption {
+        OUTLIVED_MIGRATION,
+        FALSE_ALARM,
+        /// It has `on-change=keep`, and is found running with its new parameters.
+        KEPT_ON_CHANGE
+    }
+
+    public boolean spares() {
+        return verdict == Verdict.GOES_ON || verdict == Verdict.HELD;
+    }
+}

@@ -1,0 +1,86 @@
+package io.systole.control.review;
+
+import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.review.ContinuityOutcome.Assumption;
+import io.systole.control.review.ContinuityOutcome.Verdict;
+import io.systole.model.InstanceName;
+import io.systole.model.Policy;
+import io.systole.scheduler.Schedule;
+import io.systole.simulator.TransitionForecast;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Plays a saved input under `continuity`. The first plan often only asks the hosts, so the following ones are played too, and each
+/// question gets the good answer.
+final class ContinuitySimulation {
+
+    private record Result(Set<String> interrupted, Set<String> held) {}
+
+    private final Schedule.Input input;
+
+    /// By whether `on-change=keep` is supposed.
+    private final Map<Boolean, Result> results = new HashMap<>();
+
+    ContinuitySimulation(Schedule.Input saved) {
+        input = new Schedule.Input(saved.cib(), saved.now(), Policy.CONTINUITY, saved.isLive());
+    }
+
+    ContinuityOutcome of(String resource, InterruptionOrigin origin) {
+        Result result =
+                results.computeIfAbsent(
+                        origin.trigger() == InterruptionTrigger.DEFINITION_CHANGED,
+                        keeps -> play(keeps ? keepingOnChange() : input.cib()));
+        if (result.interrupted().contains(resource)) return ContinuityOutcome.SAME;
+        var assumption =
+                assumption(origin.trigger())
+                        .filter(_ -> !result.interrupted().contains(origin.resource()));
+        boolean isHeld =
+                assumption.isEmpty()
+                        && (result.held().contains(resource)
+                                || result.held().contains(origin.resource()));
+        return new ContinuityOutcome(isHeld ? Verdict.HELD : Verdict.GOES_ON, assumption);
+    }
+
+    private static Optional<Assumption> assumption(InterruptionTrigger trigger) {
+        return switch (trigger) {
+            case MIGRATION_FAILED, MIGRATION_CUT_SHORT ->
+                    Optional.of(Assumption.OUTLIVED_MIGRATION);
+            case MONITOR_FAILED, FOUND_STOPPED -> Optional.of(Assumption.FALSE_ALARM);
+            case DEFINITION_CHANGED -> Optional.of(Assumption.KEPT_ON_CHANGE);
+            default -> Optional.empty();
+        };
+    }
+
+    private Result play(Cib cib) {
+        var interrupted = new HashSet<String>();
+        var forecast = new TransitionForecast(input.with(cib).schedule());
+        for (Schedule plan : forecast)
+            plan.impact()
+                    .outages()
+                    .forEach(it -> interrupted.add(InstanceName.base(it.resource())));
+        var held = new HashSet<String>();
+        forecast.last().stays().forEach(it -> held.add(it.resource()));
+        return new Result(interrupted, held);
+    }
+
+    private Cib keepingOnChange() {
+        Element block =
+                TreeEdit.pair(
+                        Element.of("meta_attributes", "id", "systole-review"), "on-change", "keep");
+        return CibReader.understand(
+                input.cib()
+                        .root()
+                        .changingChild(
+                                "configuration",
+                                it ->
+                                        it.changingChild(
+                                                "rsc_defaults",
+                                                defaults -> defaults.adding(block))));
+    }
+}

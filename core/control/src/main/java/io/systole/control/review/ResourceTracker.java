@@ -1,0 +1,272 @@
+package io.systole.control.review;
+
+import io.systole.control.history.PastOperation;
+import io.systole.control.review.Histories.Presence;
+import io.systole.control.review.PastInterruption.Accuracy;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Follows one resource from input to input. The histories show what happened; the plan before is asked why, and where they are
+/// silent.
+final class ResourceTracker {
+    /// From one input to the next.
+    ///
+    /// @param news the operations that show for the first time, by resource
+    record Step(
+            PastPlan plan,
+            SavedInput input,
+            Histories histories,
+            boolean isAfterGap,
+            Map<String, List<PastOperation>> news) {
+        Stream<PastOperation> news(String resource, Task task) {
+            return news.getOrDefault(resource, List.of()).stream().filter(it -> it.is(task));
+        }
+    }
+
+    private sealed interface State {}
+
+    private record NeverRan() implements State {}
+
+    private record Up(NodeName host) implements State {}
+
+    /// It runs on a host whose history says that it is stopped.
+    private record Overlooked(NodeName host) implements State {}
+
+    /// @param isPresumed only its host is out of sight, and may return with it
+    private record Down(PastInterruption interruption, boolean isPresumed) implements State {}
+
+    private final String resource;
+    private final Consumer<PastInterruption> ended;
+    private State state = new NeverRan();
+
+    ResourceTracker(String resource, Consumer<PastInterruption> ended) {
+        this.resource = resource;
+        this.ended = ended;
+    }
+
+    boolean hasRun() {
+        return !(state instanceof NeverRan);
+    }
+
+    Optional<PastInterruption> open() {
+        return state instanceof Down down ? Optional.of(down.interruption()) : Optional.empty();
+    }
+
+    /// What a plan does to it, of which no result is known.
+    Optional<PastInterruption> plannedBy(PastPlan plan) {
+        return state instanceof Up(var host) ? planned(plan, host) : Optional.empty();
+    }
+
+    /// Within one step it may be restarted, and then go down with its host.
+    void follow(Step step) {
+        if (state instanceof Up(var host))
+            step.plan()
+                    .overlookedTarget(resource, host)
+                    .ifPresent(it -> state = new Overlooked(it));
+        if (state instanceof NeverRan) {
+            state = firstSeen(step);
+        } else if (state instanceof Overlooked(var host)) {
+            boolean hasNews = !step.histories().isMember(host) || isOnlyProbed(step, host);
+            state = hasNews ? new Up(host) : firstSeen(step);
+        } else if (state instanceof Up(var host) && isRestarted(step)) {
+            state = stopped(step, host);
+        }
+        if (state instanceof Down down) state = afterDown(step, down);
+        if (state instanceof Up(var host))
+            state = afterUp(step, arrival(step).map(PastOperation::host).orElse(host));
+    }
+
+    private State firstSeen(Step step) {
+        return start(step)
+                .map(PastOperation::host)
+                .or(() -> step.histories().hostWhere(resource, Presence.RUNS))
+                .or(() ->
+                        step.histories()
+                                .hostWhere(resource, Presence.IN_DOUBT)
+                                .filter(host -> !isOnlyProbed(step, host)))
+                .<State>map(Up::new)
+                .orElse(state);
+    }
+
+    private boolean isRestarted(Step step) {
+        return step.news(resource, Task.START).findAny().isPresent()
+                && !step.plan().startsWithoutStop(resource);
+    }
+
+    private State afterUp(Step step, NodeName host) {
+        Histories histories = step.histories();
+        Presence here = histories.of(resource, host);
+        if (here == Presence.RUNS && histories.isMember(host)) return new Up(host);
+        var elsewhere = histories.hostWhere(resource, Presence.RUNS);
+        if (elsewhere.isPresent()) return new Up(elsewhere.get());
+        if (histories.hostWhere(resource, Presence.IN_DOUBT).isPresent()) return new Up(host);
+
+        var target = step.plan().migrationTarget(resource);
+        if (here == Presence.STOPPED) {
+            boolean isArrivalErased =
+                    target.filter(it -> histories.of(resource, it) == Presence.UNKNOWN).isPresent();
+            return isArrivalErased ? afterUp(step, target.orElseThrow()) : stopped(step, host);
+        }
+        var planned = planned(step.plan(), host).filter(_ -> here == Presence.UNKNOWN);
+        if (planned.isPresent()) {
+            boolean isCertain = !histories.isMember(host) || isProvenByDependant(step);
+            return new Down(isCertain ? planned.get().confirmed() : planned.get(), false);
+        }
+        if (histories.isMember(host)) return new Up(host);
+        return new Down(
+                unplanned(
+                        step,
+                        InterruptionTrigger.HOST_LOST,
+                        host,
+                        step.input().at(),
+                        Accuracy.AT_LEAST),
+                true);
+    }
+
+    private State afterDown(Step step, Down down) {
+        PastInterruption it = down.interruption();
+        var start = start(step);
+        if (start.isPresent())
+            return end(
+                    it.confirmed(),
+                    start.get(),
+                    step.isAfterGap() ? Accuracy.AT_MOST : Accuracy.EXACT);
+
+        Histories histories = step.histories();
+        var host = histories.hostWhere(resource, Presence.RUNS);
+        if (host.isEmpty())
+            return histories.of(resource, it.host()) == Presence.STOPPED
+                    ? new Down(it.confirmed(), false)
+                    : down;
+        boolean isSameHost = host.get().equals(it.host());
+        if (down.isPresumed()
+                && (isSameHost
+                        || arrival(step)
+                                .filter(from -> from.source().equals(it.host()))
+                                .isPresent())) return new Up(host.get());
+        return end(
+                isSameHost ? it : it.confirmed(),
+                histories.latest(resource, host.get()).orElseThrow(),
+                Accuracy.AT_MOST);
+    }
+
+    private Up end(PastInterruption interruption, PastOperation by, Accuracy accuracy) {
+        ended.accept(interruption.endedAt(by.ended(), by.host(), accuracy));
+        return new Up(by.host());
+    }
+
+    private Down stopped(Step step, NodeName host) {
+        var stop =
+                step.news(resource, Task.STOP)
+                        .filter(it -> it.host().equals(host) && it.hasWorked())
+                        .findFirst()
+                        .map(PastOperation::began);
+        // Under continuity the probe after a failed migration has found a guest that had died.
+        var planned =
+                step.plan()
+                        .diagnosis(resource)
+                        .filter(_ ->
+                                !isOnlyProbed(step, host)
+                                        || !step.plan().sparesUnderOwnPolicy(resource));
+        if (planned.isEmpty()) return new Down(withoutPlan(step, host, stop), false);
+
+        // A probe has answered what the simulation only assumes.
+        InterruptionAssessment diagnosis =
+                isOnlyProbed(step, host) ? planned.get().unavoidable() : planned.get();
+        if (stop.isEmpty() || step.isAfterGap() || wasDownBefore(diagnosis))
+            return new Down(sincePlan(step.plan(), host, diagnosis).confirmed(), false);
+        return new Down(
+                new PastInterruption(
+                        resource,
+                        host,
+                        stop.get(),
+                        false,
+                        Optional.empty(),
+                        Accuracy.EXACT,
+                        diagnosis),
+                false);
+    }
+
+    private PastInterruption withoutPlan(Step step, NodeName host, Optional<Instant> stop) {
+        if (stop.isPresent())
+            return unplanned(step, InterruptionTrigger.UNKNOWN, host, stop.get(), Accuracy.EXACT);
+        var start = step.news(resource, Task.START).findFirst().map(PastOperation::began);
+        InterruptionTrigger trigger = InterruptionTrigger.UNKNOWN;
+        if (isOnlyProbed(step, host) && start.isEmpty())
+            trigger = InterruptionTrigger.FOUND_STOPPED;
+        if (!step.histories().isMember(host)) trigger = InterruptionTrigger.HOST_LOST;
+        return unplanned(step, trigger, host, start.orElse(step.input().at()), Accuracy.AT_LEAST);
+    }
+
+    private PastInterruption unplanned(
+            Step step,
+            InterruptionTrigger trigger,
+            NodeName host,
+            Instant began,
+            Accuracy accuracy) {
+        return new PastInterruption(
+                resource,
+                host,
+                began,
+                false,
+                Optional.empty(),
+                accuracy,
+                InterruptionAssessment.unplanned(trigger, resource, host, step.input()));
+    }
+
+    private Optional<PastInterruption> planned(PastPlan plan, NodeName host) {
+        return plan.diagnosis(resource)
+                .filter(_ -> !plan.restsUnderOwnPolicy())
+                .map(it -> sincePlan(plan, host, it));
+    }
+
+    private PastInterruption sincePlan(
+            PastPlan plan, NodeName host, InterruptionAssessment diagnosis) {
+        return new PastInterruption(
+                resource,
+                host,
+                plan.input().at(),
+                true,
+                Optional.empty(),
+                wasDownBefore(diagnosis) ? Accuracy.AT_LEAST : Accuracy.AT_MOST,
+                diagnosis);
+    }
+
+    private static boolean wasDownBefore(InterruptionAssessment diagnosis) {
+        return diagnosis.kind() == InterruptionAssessment.Kind.LOST
+                || (diagnosis.kind() == InterruptionAssessment.Kind.FAILED
+                        && diagnosis.origin().trigger() == InterruptionTrigger.FOUND_STOPPED);
+    }
+
+    /// What had to wait for its start has started.
+    private boolean isProvenByDependant(Step step) {
+        return !step.isAfterGap()
+                && step.news().keySet().stream()
+                        .anyMatch(other ->
+                                step.news(other, Task.START).findAny().isPresent()
+                                        && step.plan().restartsAfter(other, resource));
+    }
+
+    private boolean isOnlyProbed(Step step, NodeName host) {
+        return step.histories()
+                .latest(resource, host)
+                .filter(it -> it.is(Task.MONITOR) && !it.isRecurring())
+                .isPresent();
+    }
+
+    private Optional<PastOperation> start(Step step) {
+        return step.news(resource, Task.START).filter(PastOperation::hasWorked).findFirst();
+    }
+
+    private Optional<PastOperation> arrival(Step step) {
+        return step.news(resource, Task.MIGRATE_FROM)
+                .filter(PastOperation::hasWorked)
+                .reduce((_, later) -> later);
+    }
+}

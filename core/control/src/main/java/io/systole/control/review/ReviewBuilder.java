@@ -1,0 +1,90 @@
+package io.systole.control.review;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.edit.CibValues;
+import io.systole.control.history.NewOperations;
+import io.systole.control.history.PastOperation;
+import io.systole.model.NaturalOrder;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Makes a review of saved inputs, given one by one and the oldest first. It holds only the latest of them.
+public final class ReviewBuilder {
+    private final NewOperations operations = new NewOperations();
+    private final Map<String, ResourceTracker> trails = new TreeMap<>(NaturalOrder.INSTANCE);
+    private final List<PastInterruption> ended = new ArrayList<>();
+    private final Instant from;
+    private PastPlan last;
+    private int decisions = 1;
+
+    public ReviewBuilder(SavedInput first) {
+        from = first.at();
+        operations.inFirst(first.document(), first.at());
+        last = new PastPlan(first);
+        addResources(first.document());
+        follow(first, false);
+    }
+
+    /// @param isAfterGap whether inputs are known to be missing before it
+    public void add(SavedInput input, boolean isAfterGap) {
+        decisions++;
+        follow(input, isAfterGap);
+    }
+
+    /// @param later a document from after the last input, which reports what became of its plan
+    public Review end(Optional<SavedInput> later) {
+        later.ifPresent(it -> follow(it, false));
+        var all = new ArrayList<>(ended);
+        trails.values()
+                .forEach(trail -> trail.open().or(() -> trail.plannedBy(last)).ifPresent(all::add));
+        all.sort(
+                Comparator.comparing(PastInterruption::began)
+                        .thenComparing(PastInterruption::resource, NaturalOrder.INSTANCE));
+        var resources =
+                trails.entrySet().stream()
+                        .filter(it -> it.getValue().hasRun())
+                        .map(Map.Entry::getKey)
+                        .toList();
+        return new Review(from, last.input().at(), decisions, resources, all);
+    }
+
+    private void follow(SavedInput input, boolean isAfterGap) {
+        if (!CibValues.isSame(last.input().document(), input.document()))
+            addResources(input.document());
+        var histories = new Histories(input.document());
+        var step =
+                new ResourceTracker.Step(
+                        last,
+                        input,
+                        histories,
+                        isAfterGap,
+                        operations.in(input.document()).stream()
+                                .collect(
+                                        Collectors.groupingBy(
+                                                PastOperation::resource,
+                                                TreeMap::new,
+                                                Collectors.toList())));
+        var down = new HashMap<String, InterruptionAssessment>();
+        trails.forEach((resource, trail) -> {
+            trail.follow(step);
+            trail.open().ifPresent(it -> down.put(resource, it.diagnosis()));
+        });
+        last = last.followedBy(input, histories, down);
+    }
+
+    private void addResources(Element document) {
+        for (String resource :
+                CibReader.understand(CibValues.withStatus(document, Element.of("status")))
+                        .resources()
+                        .single())
+            trails.computeIfAbsent(resource, _ -> new ResourceTracker(resource, ended::add));
+    }
+}

@@ -1,0 +1,132 @@
+package io.systole.control.secret;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import io.systole.cib.secret.ConfiguredValues;
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.xml.CibReader;
+import io.systole.scheduler.ReplacedDigests;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Documents without their secrets, and the way back.
+public final class CibMasking {
+    /// `******` stands for the present value, `******(0.42)` for that of a past configuration.
+    private static final Pattern MASK = Pattern.compile("\\*{6}(?:\\((\\d+\\.\\d+)\\))?");
+
+    private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{32}");
+
+    /// What becomes of a masked document that is sent back.
+    public sealed interface Unmasked {
+        record Whole(Element document) implements Unmasked {}
+
+        /// @param ids of the elements with a mask that stands for no known value
+        record Unknown(List<String> ids) implements Unmasked {}
+    }
+
+    private CibMasking() {}
+
+    /// The scheduler decides the same for it: the digests of the operations fit the masked parameters wherever they did fit the
+    /// true ones.
+    public static Element of(Element document, Instant now) {
+        var secrets = Secrets.of(document);
+        Element masked =
+                ConfiguredValues.changed(
+                        document, (place, value) -> secrets.masked(place.name(), value));
+        if (masked == document) return document;
+        var digests =
+                ReplacedDigests.between(
+                        CibReader.understand(document), CibReader.understand(masked), now);
+        return TreeEdit.existingChild(
+                masked, child -> child.is("status"), status -> status(status, digests, secrets));
+    }
+
+    private static Element status(Element element, Map<String, String> digests, Secrets secrets) {
+        Element result =
+                element.withChildren(
+                        element.children().stream()
+                                .map(child -> status(child, digests, secrets))
+                                .toList());
+        for (var attribute : element.attributes().entrySet()) {
+            String name = attribute.getKey();
+            String value = attribute.getValue();
+            if (name.equals("exit-reason") && !value.isEmpty())
+                result = result.with(name, secrets.maskedIn(value));
+            else if (name.endsWith("-digest") || name.equals("value"))
+                result =
+                        result.with(
+                                name,
+                                DIGEST.matcher(value)
+                                        .replaceAll(old ->
+                                                digests.getOrDefault(old.group(), old.group())));
+        }
+        return result;
+    }
+
+    /// The element `configuration` of a document.
+    ///
+    /// @param number of that configuration: a mask names it where the secret is another one at present
+    public static Element configuration(Element document, String number, Element present) {
+        var secrets = Secrets.of(document, present);
+        var now = ConfiguredValues.of(present);
+        String former = "%s(%s)".formatted(Secrets.MASK, number);
+        return ConfiguredValues.changed(
+                        document,
+                        (place, value) ->
+                                secrets.masked(
+                                        place.name(),
+                                        value,
+                                        value.equals(now.get(place)) ? Secrets.MASK : former))
+                .child("configuration")
+                .orElseThrow();
+    }
+
+    /// Puts the true values in place of the masks.
+    ///
+    /// @param past finds a document by the number of its configuration
+    public static Unmasked unmasked(
+            Element given, Element present, Function<String, Optional<Element>> past) {
+        var now = ConfiguredValues.of(present);
+        var former = new HashMap<String, Map<ConfiguredValues.Place, String>>();
+        var unknown = new ArrayList<String>();
+        Element whole =
+                ConfiguredValues.changed(
+                        given,
+                        (place, value) -> {
+                            Matcher mask = MASK.matcher(value);
+                            if (!mask.find() || isDecoration(value)) return value;
+                            var source =
+                                    mask.group(1) == null
+                                            ? now
+                                            : former.computeIfAbsent(
+                                                    mask.group(1),
+                                                    number ->
+                                                            past.apply(number)
+                                                                    .map(ConfiguredValues::of)
+                                                                    .orElse(Map.of()));
+                            String truth = source.get(place);
+                            if (truth != null
+                                    && (value.equals(mask.group())
+                                            || value.equals(
+                                                    Secrets.withMaskedParts(truth, mask.group()))))
+                                return truth;
+                            unknown.add(place.id());
+                            return value;
+                        });
+        return unknown.isEmpty()
+                ? new Unmasked.Whole(whole)
+                : new Unmasked.Unknown(List.copyOf(unknown));
+    }
+
+    /// Stars where no secret would be, as in a description.
+    private static boolean isDecoration(String value) {
+        return !MASK.matcher(value).matches() && Secrets.withMaskedParts(value, "").equals(value);
+    }
+}

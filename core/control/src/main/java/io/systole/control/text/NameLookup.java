@@ -1,0 +1,97 @@
+package io.systole.control.text;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.model.NodeName;
+import io.systole.model.SpellingSuggestion;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Checks the names of hosts and VMs, and suggests corrections.
+public final class NameLookup {
+    private static final int MOST_LISTED = 8;
+
+    private NameLookup() {}
+
+    /// `There is no host 'xen3'. Maybe you mean 'xen2'.`
+    ///
+    /// @param kind host, VM …
+    public static String unknown(String kind, String name, List<String> known) {
+        return "There is no %s '%s'. %s".formatted(kind, name, guess(name, known, all(known)));
+    }
+
+    /// `There are xen1, xen2.`
+    public static String all(List<String> known) {
+        return known.size() > MOST_LISTED
+                ? "`systole status` lists them."
+                : "There are " + String.join(", ", known) + ".";
+    }
+
+    /// For a name that is none of the known VMs or resources.
+    public static String unknownVm(Element document, String name, List<String> known) {
+        if (CibValues.hosts(document).containsKey(new NodeName(name)))
+            return "%s is a host, not a VM. To empty it: systole drain %1$s".formatted(name);
+        if (!ResourceSettings.ids(document).contains(name)) return unknown("VM", name, known);
+        return known.stream()
+                .filter(it -> parts(document, it).contains(name))
+                .findFirst()
+                .map(it -> "%s is a part of %s. Name that instead.".formatted(name, it))
+                .orElse(
+                        "This command does not apply to %s. `systole why %1$s` shows its state."
+                                .formatted(name));
+    }
+
+    /// For a name that is no host.
+    public static String unknownHost(Element document, String name, List<String> known) {
+        return movable(document).contains(name)
+                ? "%s is no host. To move it: systole migrate %1$s".formatted(name)
+                : unknown("host", name, known);
+    }
+
+    /// The right order, if a command has got its VM and its host the wrong way round.
+    public static Optional<String> swapped(
+            Element document, String command, String vm, String host) {
+        return CibValues.hosts(document).containsKey(new NodeName(vm))
+                        && ResourceSettings.ids(document).contains(host)
+                        && !ResourceSettings.ids(document).contains(vm)
+                ? Optional.of("%s is a host: systole %s %s %1$s".formatted(vm, command, host))
+                : Optional.empty();
+    }
+
+    /// A correction if there is one, else the other sentence.
+    public static String guess(String misspelled, List<String> known, String otherwise) {
+        String guess = new SpellingSuggestion(known).advice(misspelled);
+        return guess.isEmpty() ? otherwise : guess;
+    }
+
+    /// The primitives that a resource consists of.
+    public static List<String> parts(Element document, String resource) {
+        return ResourceSettings.primitives(document, resource);
+    }
+
+    /// Resources that can be moved on their own.
+    public static List<String> movable(Element document) {
+        return ResourceSettings.movable(document).map(Element::id).toList();
+    }
+
+    /// Resources that can be started and stopped on their own: also clones, and members of groups, but no fence devices.
+    public static List<String> startable(Element document) {
+        return CibValues.entries(document, "resources")
+                .flatMap(resource ->
+                        resource.is("group")
+                                ? Stream.concat(Stream.of(resource), resource.children("primitive"))
+                                : Stream.of(resource))
+                .filter(resource -> !resource.isComment() && !resource.is("template"))
+                .filter(resource -> !resource.attribute("class", "").equals("stonith"))
+                .map(Element::id)
+                .toList();
+    }
+
+    /// `xen1, xen2`
+    public static String list(List<NodeName> hosts) {
+        return hosts.stream().map(NodeName::value).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,46 @@
+package io.systole.control.view;
+
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.outage.HeldResource;
+import io.systole.simulator.remedy.AdvisedAnswer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// What an unsettled cluster has yet to do, and how that ends. Worked out on first use, because it takes several plans.
+public final class ClusterForecast {
+
+    /// Nothing counts as settled.
+    static final ClusterForecast UNKNOWN =
+            new ClusterForecast(null, ClusterView::staysWithoutAdvice);
+
+    private final Function<Schedule, List<AdvisedAnswer<HeldResource>>> advice;
+    private @Nullable Snapshot unexamined;
+    private Optional<RemainingWork> work = Optional.empty();
+    private @Nullable List<AdvisedAnswer<HeldResource>> stays;
+
+    ClusterForecast(
+            @Nullable Snapshot cluster,
+            Function<Schedule, List<AdvisedAnswer<HeldResource>>> advice) {
+        this.unexamined = cluster;
+        this.advice = advice;
+    }
+
+    synchronized Optional<RemainingWork> work() {
+        if (unexamined != null) work = RemainingWork.of(unexamined);
+        unexamined = null;
+        return work;
+    }
+
+    /// What will still be held on a node that it should leave.
+    synchronized List<AdvisedAnswer<HeldResource>> stays() {
+        if (stays == null) stays = work().map(RemainingWork::atRest).map(advice).orElse(List.of());
+        return stays;
+    }
+
+    synchronized Optional<Instant> nextTry() {
+        return work().flatMap(it -> it.atRest().nextRetry());
+    }
+}

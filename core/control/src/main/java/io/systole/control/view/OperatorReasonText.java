@@ -1,0 +1,87 @@
+package io.systole.control.view;
+
+import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.document.Element;
+import io.systole.control.edit.Drain;
+import io.systole.control.report.PastFencing;
+import io.systole.model.NodeName;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.explain.Why;
+import java.util.List;
+import java.util.Optional;
+
+/// The scheduler's reasons in the words of a live cluster, which also knows of drains and of fencings that failed.
+///
+/// @param fencings the latest first
+public record OperatorReasonText(Element document, List<PastFencing> fencings) {
+    /// Leaves the scheduler's words as they are.
+    public static final OperatorReasonText NONE = of(Element.of("cib"));
+
+    public static OperatorReasonText of(Element document) {
+        return new OperatorReasonText(document, List.of());
+    }
+
+    public static OperatorReasonText of(Snapshot cluster) {
+        return new OperatorReasonText(cluster.document(), cluster.reports().fencings());
+    }
+
+    /// What happens to a resource, as a sentence or two.
+    public String what(Why why) {
+        return failedFencing(why)
+                .map(host ->
+                        "The fencing of %s has failed, and %s waits for it. Only then: %s"
+                                .formatted(host, why.outcome().name(), why.what()))
+                .orElseGet(why::what);
+    }
+
+    /// A host for whose fencing the resource waits, if the last attempt has failed.
+    public Optional<NodeName> failedFencing(Why why) {
+        for (Cause cause : why.causes())
+            if (cause.reason() instanceof Reason.WaitsForFencing(_, var host)
+                    && fencings.stream()
+                            .filter(it -> it.host().equals(host))
+                            .limit(1)
+                            .anyMatch(it -> !it.worked())) return Optional.of(host);
+        return Optional.empty();
+    }
+
+    public List<Cause.Line> lines(List<Cause> causes) {
+        return Cause.lines(causes, this::sentence);
+    }
+
+    public List<String> sentences(List<Cause> causes) {
+        return lines(causes).stream().map(Cause.Line::sentence).toList();
+    }
+
+    /// Why it happens, without notes, and without what it only waits for.
+    public List<String> motives(Why why) {
+        return sentences(
+                why.causes().stream()
+                        .filter(it ->
+                                !(it.reason() instanceof Reason.Note
+                                        || (it.reason() instanceof Reason.Unhealthy
+                                                && why.outcome().healthy())
+                                        || it.reason() instanceof Reason.FewFailures
+                                        || it.reason() instanceof Reason.WaitsForOperation
+                                        || it.reason() instanceof Reason.WaitsForService
+                                        || it.reason() instanceof Reason.WaitsForFencing))
+                        .toList());
+    }
+
+    private String sentence(Reason reason) {
+        if (reason instanceof Reason.NodeUnfit it
+                && it.state() == Reason.NodeState.STANDBY
+                && Drain.since(document, it.node()).isPresent()) return it.node() + " is drained";
+        if (reason instanceof Reason.Requested(var resource, var request, _)
+                && isReturn(resource, request))
+            return "%s ran on %s before the drain".formatted(resource, request.node());
+        return reason.sentence();
+    }
+
+    private boolean isReturn(String resource, RequestedLocation request) {
+        return request.kind() == RequestedLocation.Kind.MOVE
+                && Drain.isReturning(document, request.node())
+                && Drain.ran(document, request.node()).contains(resource);
+    }
+}

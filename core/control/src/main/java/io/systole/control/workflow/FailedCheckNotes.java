@@ -1,0 +1,81 @@
+package io.systole.control.workflow;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.OperationHistories;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.scheduler.migrationhistory.ArrivalMonitor;
+import io.systole.scheduler.migrationhistory.ServiceHealth;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/// The notes about unhealthy VMs in the configuration. The packaged script writes them. What only a history shows is noted here.
+public final class FailedCheckNotes {
+
+    private FailedCheckNotes() {}
+
+    /// Also those of VMs that have stopped since.
+    public static List<FailedCheck> noted(Element document) {
+        return ResourceSettings.all(document)
+                .flatMap(resource ->
+                        resource.children("meta_attributes")
+                                .flatMap(block -> block.children("nvpair"))
+                                .filter(pair ->
+                                        pair.attribute("name", "").equals(FailedCheck.ATTRIBUTE))
+                                .flatMap(pair ->
+                                        FailedCheck.parse(
+                                                resource.id(), pair.attribute("value", ""))
+                                                .stream()))
+                .toList();
+    }
+
+    public static Element with(Element document, FailedCheck failure) {
+        return ResourceSettings.with(
+                document, failure.resource(), FailedCheck.ATTRIBUTE, failure.format());
+    }
+
+    /// Without the notes about any part of the resource.
+    public static Element without(Element document, String resource) {
+        Element changed = document;
+        for (String part : ResourceSettings.primitives(document, resource))
+            changed = ResourceSettings.without(changed, part, FailedCheck.ATTRIBUTE);
+        return changed;
+    }
+
+    /// Whether a note may be missing or outdated. It does not ask the scheduler.
+    public static boolean exist(Element document) {
+        var histories = OperationHistories.of(document);
+        return !noted(document).isEmpty()
+                || histories.nodes().stream()
+                        .flatMap(host -> histories.on(host).values().stream())
+                        .flatMap(List::stream)
+                        .anyMatch(it -> it.hasFailed() && ArrivalMonitor.isResult(it));
+    }
+
+    /// The document with the notes that the histories call for, if it has others.
+    public static Optional<Element> due(Snapshot cluster) {
+        Element changed = cluster.document();
+        for (var note : cluster.observe().staleNotes().entrySet())
+            changed =
+                    note.getValue().isPresent()
+                            ? with(changed, note.getValue().get())
+                            : without(changed, note.getKey());
+        return Optional.of(changed).filter(it -> !CibValues.isSame(it, cluster.document()));
+    }
+
+    /// Whether a VM that has a check is moving, or has yet to be checked where it has arrived.
+    public static boolean isAnyAwaited(ClusterView view, Collection<String> vms) {
+        var observed = view.snapshot().observe();
+        return !view.isSettled()
+                && vms.stream()
+                        .filter(it ->
+                                observed.metaAttribute(it, ServiceHealth.CHECK)
+                                        .or(() -> observed.metaAttribute(it, ArrivalMonitor.NAME))
+                                        .isPresent())
+                        .anyMatch(it -> !view.isSettled(it));
+    }
+}

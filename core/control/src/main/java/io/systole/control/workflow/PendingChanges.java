@@ -1,0 +1,97 @@
+package io.systole.control.workflow;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.EditedDefinitions;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.edit.TemporaryRule;
+import io.systole.control.view.ClusterView;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// What remains to be changed after an operator's request has been carried out: temporary rules and notes are
+/// removed, and a maintenance run continues with its next step. To be called after each change of the document,
+/// until nothing is due.
+public final class PendingChanges {
+    private PendingChanges() {}
+
+    /// Whether any operator request is still unfinished. To be asked first: it does not ask the scheduler.
+    public static boolean isAwaited(Element document) {
+        return !TemporaryRule.resources(document).isEmpty()
+                || !Restart.resources(document).isEmpty()
+                || RestartInPlace.exists(document)
+                || MaintenanceRun.isOpen(document)
+                || EditedDefinitions.due(document).isPresent()
+                || ForcedMigrations.exist(document)
+                || FailedCheckNotes.exist(document)
+                || CibValues.hosts(document).keySet().stream()
+                        .anyMatch(host -> Drain.isReturning(document, host));
+    }
+
+    /// The changed document, if something is due.
+    public static Optional<Element> due(ClusterView view) {
+        return FailedCheckNotes.due(view.snapshot())
+                .or(() -> Restart.due(view))
+                .or(() -> RestartInPlace.due(view))
+                .or(() -> fulfilledRule(view).map(it -> ForcedMigrations.withoutEnded(view, it)))
+                .or(() -> refilledHost(view))
+                .or(() -> ForcedMigrations.due(view))
+                .or(() -> MaintenanceRun.due(view))
+                .or(() -> EditedDefinitions.due(view.document()).filter(_ -> view.allowsChange()));
+    }
+
+    /// Removes a rule that has moved its resource, has failed to, can't, or has expired.
+    private static Optional<Element> fulfilledRule(ClusterView view) {
+        Element document = view.document();
+        for (String resource : TemporaryRule.resources(document)) {
+            NodeName target = TemporaryRule.target(document, resource).orElseThrow();
+            // At once, before the backoff ends. The failure has ended the transition anyway.
+            if (hasFailed(view, resource, target))
+                return Optional.of(TemporaryRule.removed(document, resource));
+            boolean isThere =
+                    Drain.movableOn(document, target).contains(resource)
+                            && view.doubts(resource).isEmpty();
+            // A host that is being refilled gets no change before all have arrived.
+            if ((isThere
+                            || isUnfit(view, resource, target)
+                            || TemporaryRule.isExpired(document, resource, view.now()))
+                    && view.isSettled(resource)
+                    && (!Drain.isReturning(document, target) || view.isSettled(target))
+                    && view.allowsChange())
+                return Optional.of(TemporaryRule.removed(document, resource));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isUnfit(ClusterView view, String resource, NodeName target) {
+        List<String> parts = ResourceSettings.primitives(view.document(), resource);
+        return !ForcedMigrations.obstacles(view.snapshot(), parts, List.of(target)).isEmpty();
+    }
+
+    /// A `migrate` has one attempt. The way back after a drain has `migration-attempts`.
+    private static boolean hasFailed(ClusterView view, String resource, NodeName target) {
+        Instant since = TemporaryRule.since(view.document(), resource).orElse(Instant.MAX);
+        boolean isRetried = Drain.isReturning(view.document(), target);
+        return view.parts(resource).stream()
+                .filter(it -> !isRetried || it.hasUsedUpAttempts())
+                .flatMap(it -> it.failedMigrations().stream())
+                .anyMatch(it ->
+                        it.to().equals(target)
+                                && it.at().filter(at -> !at.isBefore(since)).isPresent());
+    }
+
+    private static Optional<Element> refilledHost(ClusterView view) {
+        Element document = view.document();
+        return CibValues.hosts(document).keySet().stream()
+                .filter(host -> Drain.isReturning(document, host))
+                .filter(host ->
+                        Drain.ran(document, host).stream()
+                                .noneMatch(resource ->
+                                        TemporaryRule.target(document, resource).isPresent()))
+                .findFirst()
+                .map(host -> Drain.withoutNote(document, host));
+    }
+}

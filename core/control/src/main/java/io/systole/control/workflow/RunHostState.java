@@ -1,0 +1,82 @@
+package io.systole.control.workflow;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.Drain;
+import io.systole.control.workflow.MaintenanceRun.State;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a host's attribute says of a maintenance run: `2:working failed boot=4f9c ran=web,db`. Earlier versions ignore the words
+/// that they don't know, and drop them at the host's next step.
+///
+/// @param position in the run; 0 for a host outside of it
+/// @param words    each `NAME` or `NAME=VALUE`
+/// @param ran      the resources that ran there when the run began
+record RunHostState(int position, State state, List<String> words, List<String> ran) {
+    private static final String ATTRIBUTE = "systole-run";
+
+    static Optional<RunHostState> of(Element document, NodeName host) {
+        String text = CibValues.attribute(document, host, ATTRIBUTE).orElse("");
+        List<String> all = List.of(text.split(" ", -1));
+        return Stream.of(State.values())
+                .filter(state -> all.getFirst().endsWith(":" + state))
+                .findFirst()
+                .map(state ->
+                        new RunHostState(
+                                LenientParser.atLeast(text.split(":", 2)[0], 0),
+                                state,
+                                all.stream().skip(1).filter(it -> !it.startsWith("ran=")).toList(),
+                                Drain.parseRan(text)));
+    }
+
+    Element in(Element document, NodeName host) {
+        if (position == 0 && ran.isEmpty())
+            return CibValues.withoutAttribute(document, host, ATTRIBUTE);
+        String text = words.stream().map(it -> " " + it).collect(Collectors.joining());
+        return CibValues.withAttribute(
+                document, host, ATTRIBUTE, position + ":" + state + text + Drain.ranText(ran));
+    }
+
+    /// Empty text for a word without a value.
+    Optional<String> value(String name) {
+        return words.stream()
+                .filter(it -> name(it).equals(name))
+                .findFirst()
+                .map(it -> it.substring(Math.min(it.length(), name.length() + 1)));
+    }
+
+    Optional<List<String>> list(String name) {
+        return value(name).map(it -> it.isEmpty() ? List.of() : List.of(it.split(",")));
+    }
+
+    RunHostState with(String name, String value) {
+        if (value(name).equals(Optional.of(value))) return this;
+        var others = keeping(it -> !it.equals(name)).words.stream();
+        String word = value.isEmpty() ? name : name + "=" + value;
+        return new RunHostState(
+                position, state, Stream.concat(others, Stream.of(word)).toList(), ran);
+    }
+
+    RunHostState keeping(Predicate<String> name) {
+        return new RunHostState(
+                position, state, words.stream().filter(it -> name.test(name(it))).toList(), ran);
+    }
+
+    RunHostState with(State next) {
+        return new RunHostState(position, next, words, ran);
+    }
+
+    RunHostState withRan(List<String> resources) {
+        return new RunHostState(position, state, words, resources);
+    }
+
+    private static String name(String word) {
+        return word.split("=", 2)[0];
+    }
+}

@@ -1,0 +1,48 @@
+package io.systole.control.workflow;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.ConfigurationDifference;
+import io.systole.control.edit.TemporaryRule;
+import io.systole.control.secret.Disclosure;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What Systole notes in the configuration to carry out a request, and takes out again. It would bury what people have changed.
+public final class TemporaryEntries {
+    private TemporaryEntries() {}
+
+    /// What else differs between two configurations. The reason for a request is reported when it is given, but not when it goes.
+    public static List<String> otherChanges(Element before, Element after, Disclosure disclosure) {
+        if (CibValues.isSame(before, after)) return List.of();
+        Set<String> reasons =
+                after.children("configuration")
+                        .flatMap(Element::everything)
+                        .filter(it -> it.attribute("name", "").equals(CibValues.REASON))
+                        .map(Element::id)
+                        .collect(Collectors.toSet());
+        return ConfigurationDifference.between(
+                without(before, reasons), without(after, reasons), disclosure);
+    }
+
+    private static Element without(Element document, Set<String> keptIds) {
+        Element plain = RestartInPlace.withoutAny(document);
+        for (String resource : TemporaryRule.resources(document))
+            plain = TemporaryRule.removed(plain, resource);
+        for (String resource : Restart.resources(document)) plain = Restart.end(plain, resource);
+        return plain.changingChild("configuration", it -> withoutNotes(it, keptIds));
+    }
+
+    private static Element withoutNotes(Element parent, Set<String> keptIds) {
+        return parent.withChildren(
+                parent.children().stream()
+                        .filter(child -> !isNote(child) || keptIds.contains(child.id()))
+                        .map(child -> withoutNotes(child, keptIds))
+                        .toList());
+    }
+
+    private static boolean isNote(Element element) {
+        return element.is("nvpair") && element.attribute("name", "").startsWith("systole-");
+    }
+}

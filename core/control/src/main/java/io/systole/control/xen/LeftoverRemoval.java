@@ -1,0 +1,56 @@
+package io.systole.control.xen;
+
+import io.systole.model.NodeName;
+import java.util.List;
+
+/// Whether the copy of a guest may be destroyed.
+///
+/// The proof: after the copy was seen, the guest ran on another host, and no `xl` was sending it. So the copy's memory is outdated,
+/// and nothing is left that could complete it. That stays true if a retry begins at this moment, which makes a domain with another
+/// id, and it holds without the cluster's record of pending operations.
+public sealed interface LeftoverRemoval {
+    record Allowed(NodeName runsOn) implements LeftoverRemoval {}
+
+    record MigrationUnderWay() implements LeftoverRemoval {}
+
+    /// No host has said that it has the guest. The copy may be all that is left of it.
+    record Unanswered() implements LeftoverRemoval {}
+
+    /// The copy may be needed. Besides, the retry that fails on it is what wakes a suspended guest.
+    record GuestStandsStill(NodeName on) implements LeftoverRemoval {}
+
+    /// To destroy the copy might release the disks of the guest.
+    record GuestOnSameHost() implements LeftoverRemoval {}
+
+    /// Somebody may be at work by hand.
+    record Unmanaged(NodeName runsOn) implements LeftoverRemoval {}
+
+    record NoQuorum(NodeName runsOn) implements LeftoverRemoval {}
+
+    /// @param all what the hosts have reported
+    static LeftoverRemoval of(
+            XenDomainReport copy, List<XenDomainReport> all, XenResources cluster) {
+        List<XenDomainReport> related =
+                all.stream()
+                        .filter(it -> it.resource().equals(copy.resource()))
+                        .filter(it -> cluster.isOnline(it.host()))
+                        .toList();
+        if (cluster.isMigrating(copy.resource())
+                || copy.domain().isSent()
+                || related.stream().anyMatch(it -> it.domain().isSent()))
+            return new MigrationUnderWay();
+        List<XenDomainReport> guests = related.stream().filter(it -> it.answers(copy)).toList();
+        if (guests.isEmpty()) return new Unanswered();
+        for (XenDomainReport guest : guests) {
+            if (guest.domain().state() != XenDomain.State.RUNNING)
+                return new GuestStandsStill(guest.host());
+            if (guest.host().isSame(copy.host().value())) return new GuestOnSameHost();
+        }
+        NodeName runsOn = guests.getFirst().host();
+        if (!cluster.hasQuorum()) return new NoQuorum(runsOn);
+        boolean isManaged =
+                cluster.isManaged(copy.resource(), copy.host())
+                        && cluster.isManaged(copy.resource(), runsOn);
+        return isManaged ? new Allowed(runsOn) : new Unmanaged(runsOn);
+    }
+}

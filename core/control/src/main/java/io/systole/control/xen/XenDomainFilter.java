@@ -1,0 +1,47 @@
+package io.systole.control.xen;
+
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Selects what a host has to report: its copies, its suspended and paused guests, and its guests of which some host has a copy.
+public final class XenDomainFilter {
+    private XenDomainFilter() {}
+
+    /// @param received     what all hosts had reported before the domains were listed
+    /// @param resources by the names of their guests; other domains are not ours
+    /// @param run       differs from host to host and from boot to boot, as the ids of domains do not
+    public static List<XenDomainReport> of(
+            NodeName host,
+            List<XenDomainReport> received,
+            List<XenDomain> domains,
+            Map<String, String> resources,
+            String run) {
+        var sightings = new ArrayList<XenDomainReport>();
+        for (XenDomain domain : domains) {
+            String resource = resources.get(domain.guest());
+            if (resource == null) continue;
+            List<String> marks =
+                    (domain.isCopy()
+                                    ? Stream.of(mark(domain, run))
+                                    : marksOfCopies(domain, received))
+                            .toList();
+            if (domain.isUnusual() || (!domain.isCopy() && !marks.isEmpty()))
+                sightings.add(new XenDomainReport(host, resource, domain, marks));
+        }
+        return List.copyOf(sightings);
+    }
+
+    /// A domain arrives and leaves under the same id.
+    private static String mark(XenDomain copy, String run) {
+        return run + (copy.isIncoming() ? "-in-" : "-away-") + copy.id();
+    }
+
+    private static Stream<String> marksOfCopies(XenDomain guest, List<XenDomainReport> received) {
+        return received.stream()
+                .filter(it -> it.isCopyOf(guest))
+                .flatMap(it -> it.marks().stream());
+    }
+}

@@ -1,0 +1,101 @@
+package io.systole.scheduler.alarm;
+
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HistoryOrder;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.Interval;
+import io.systole.model.StepNumber.Note;
+import io.systole.model.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What the recurring monitors of a resource have reported on one node since it got its present role there.
+///
+/// @param results  oldest first
+/// @param failures those of them that have failed, unless a probe came later
+record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
+    /// @param entries oldest first
+    static MonitorHistory of(List<HistoryEntry> entries) {
+        var results = new ArrayList<HistoryEntry>();
+        var failures = new ArrayList<HistoryEntry>();
+        for (HistoryEntry entry : entries) {
+            if (watches(entry)) {
+                results.add(entry);
+                if (hasFailed(entry)) failures.add(entry);
+            } else if (changesRole(entry)) {
+                results.clear();
+                failures.clear();
+            } else if (entry.isProbe() && !entry.isPending()) {
+                failures.clear();
+            }
+        }
+        return new MonitorHistory(results, failures);
+    }
+
+    static boolean indicatesAlarm(HistoryEntry entry) {
+        return watches(entry) && (hasFailed(entry) || noteOf(entry).isPresent());
+    }
+
+    static Optional<Note.SecondOpinion> noteOf(HistoryEntry entry) {
+        return entry.note() instanceof Note.SecondOpinion note
+                ? Optional.of(note)
+                : Optional.empty();
+    }
+
+    Optional<HistoryEntry> lastFailure() {
+        return failures.isEmpty() ? Optional.empty() : Optional.of(failures.getLast());
+    }
+
+    Optional<HistoryEntry> lastOf(Interval monitor) {
+        return results.reversed().stream().filter(it -> it.interval().equals(monitor)).findFirst();
+    }
+
+    boolean hasSucceededSince(Interval monitor, HistoryEntry failure) {
+        return results.stream()
+                .anyMatch(it ->
+                        it.interval().equals(monitor)
+                                && hasSucceeded(it)
+                                && HistoryOrder.isNewer(it, failure));
+    }
+
+    private static boolean watches(HistoryEntry entry) {
+        return entry.interval().isRecurring()
+                && entry.task().equals(Task.MONITOR)
+                && (entry.expectedExitCode() == ExitCode.OK
+                        || entry.expectedExitCode() == ExitCode.PROMOTED);
+    }
+
+    private static boolean changesRole(HistoryEntry entry) {
+        return entry.task().changesState()
+                || (entry.isProbe() && entry.exitCode() == ExitCode.NOT_RUNNING);
+    }
+
+    private static boolean hasSucceeded(HistoryEntry entry) {
+        int degraded =
+                entry.expectedExitCode() == ExitCode.OK
+                        ? ExitCode.DEGRADED
+                        : ExitCode.DEGRADED_PROMOTED;
+        return entry.status() == ExecutionStatus.DONE.code()
+                && (entry.exitCode() == entry.expectedExitCode() || entry.exitCode() == degraded);
+    }
+
+    private static boolean hasFailed(HistoryEntry entry) {
+        return !hasSucceeded(entry)
+                && switch (ExecutionStatus.of(entry.status()).orElse(ExecutionStatus.CANCELLED)) {
+                    case PENDING, CANCELLED, NOT_CONNECTED -> false;
+                    case DONE,
+                            TIMED_OUT,
+                            UNSUPPORTED,
+                            ERROR,
+                            HARD_ERROR,
+                            FATAL_ERROR,
+                            NOT_INSTALLED,
+                            INVALID,
+                            NO_FENCE_DEVICE,
+                            NO_SECRETS ->
+                            true;
+                };
+    }
+}

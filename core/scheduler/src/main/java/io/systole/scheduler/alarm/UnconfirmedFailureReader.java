@@ -1,0 +1,236 @@
+package io.systole.scheduler.alarm;
+
+import io.systole.cib.config.OperationDefinition;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.Behavior;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.Interval;
+import io.systole.model.LenientParser;
+import io.systole.model.Role;
+import io.systole.model.StepNumber.Note.SecondOpinion;
+import io.systole.model.Task;
+import io.systole.scheduler.alarm.UnconfirmedFailure.Stage;
+import io.systole.scheduler.inventory.InventoryBuilder;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OperationOptions;
+import io.systole.scheduler.inventory.Primitive;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds an [UnconfirmedFailure] in what one node has recorded of a resource.
+///
+/// | the last failure is that of | it means |
+/// |---|---|
+/// | any monitor, and all have succeeded since | a false alarm |
+/// | an ordinary monitor | the host is asked, unless three alarms came shortly before |
+/// | a question that timed out | the host is asked again, `monitor-retries` times in all |
+/// | a question that was answered | the resource has failed |
+public final class UnconfirmedFailureReader {
+
+    private static final int RETRIES_OF_A_VM = 3;
+    private static final SecondOpinion NO_NOTE = new SecondOpinion(0, 0, 0);
+
+    private final InventoryBuilder inventory;
+    private final Primitive resource;
+    private final Node node;
+    private final String name;
+    private final MonitorHistory history;
+    private final int expectedExitCode;
+    private final List<Interval> monitors;
+
+    private UnconfirmedFailureReader(
+            InventoryBuilder inventory,
+            Primitive resource,
+            Node node,
+            String name,
+            MonitorHistory history) {
+        this.inventory = inventory;
+        this.resource = resource;
+        this.node = node;
+        this.name = name;
+        this.history = history;
+        this.expectedExitCode = history.results().getLast().expectedExitCode();
+        var all =
+                resource.operations().stream()
+                        .filter(this::watchesPresentRole)
+                        .map(OperationDefinition::interval)
+                        .distinct()
+                        .toList();
+        var asked = all.stream().filter(this::isAsked).toList();
+        this.monitors = asked.isEmpty() ? all : asked;
+    }
+
+    /// Empty if no monitor has failed, or if its failure counts.
+    ///
+    /// @param name    the resource's name in the history
+    /// @param entries oldest first
+    public static Optional<UnconfirmedFailure> read(
+            InventoryBuilder inventory,
+            Primitive resource,
+            Node node,
+            String name,
+            List<HistoryEntry> entries) {
+        if (!inventory.policy().has(Behavior.RETRY_FAILED_MONITOR)) return Optional.empty();
+        for (HistoryEntry entry : entries) {
+            if (!MonitorHistory.indicatesAlarm(entry)) continue;
+            var history = MonitorHistory.of(entries);
+            if (history.results().isEmpty() || retries(resource) == 0) break;
+            return new UnconfirmedFailureReader(inventory, resource, node, name, history).read();
+        }
+        return Optional.empty();
+    }
+
+    private static int retries(Primitive resource) {
+        if (resource.isConnection() || resource.isRemoved()) return 0;
+        // Dummy is for tests, where a failure is meant to count.
+        long usual =
+                resource.isVm() && !resource.agent().type().equals("Dummy") ? RETRIES_OF_A_VM : 0;
+        long wanted =
+                LenientParser.integer(resource.meta("monitor-retries").orElse("")).orElse(usual);
+        return Math.clamp(wanted, 0, SecondOpinion.MOST_QUESTIONS);
+    }
+
+    private boolean watchesPresentRole(OperationDefinition operation) {
+        Role role = operation.attribute("role").map(Role::parse).orElse(Role.UNKNOWN);
+        return operation.task().equals(Task.MONITOR)
+                && operation.interval().isRecurring()
+                && operation.isEnabled()
+                && role != Role.STOPPED
+                && (role == Role.PROMOTED) == (expectedExitCode == ExitCode.PROMOTED);
+    }
+
+    /// A monitor that has a time of its own is left alone unless it has raised an alarm. So is one whose failure would
+    /// reset the host.
+    private boolean isAsked(Interval monitor) {
+        var options =
+                OperationOptions.of(inventory, resource, Task.MONITOR, monitor, Optional.of(node));
+        if (options.failureResetsHost(inventory.options())) return false;
+        boolean isDelayed =
+                options.meta().containsKey("interval-origin")
+                        || !options.meta().getOrDefault("start-delay", "0").equals("0");
+        return !isDelayed
+                || history.failures().stream().anyMatch(it -> it.interval().equals(monitor))
+                || noteOf(monitor).filter(note -> note.alarms() > 0).isPresent()
+                || (number(attribute("last-failure", monitor)) > 0 && hasRaisedAlarm(monitor));
+    }
+
+    private Optional<UnconfirmedFailure> read() {
+        if (monitors.isEmpty() || !history.failures().stream().allMatch(this::mayWait))
+            return Optional.empty();
+        return history.lastFailure()
+                .filter(failure ->
+                        !monitors.stream().allMatch(it -> history.hasSucceededSince(it, failure)))
+                .map(this::unanswered)
+                .orElseGet(this::answered);
+    }
+
+    private boolean mayWait(HistoryEntry failure) {
+        var options =
+                OperationOptions.of(
+                        inventory, resource, Task.MONITOR, failure.interval(), Optional.of(node));
+        return monitors.contains(failure.interval())
+                && switch (options.onFail(true)) {
+                    case FENCE, IGNORE, RESET_REMOTE -> false;
+                    case RESTART, RESTART_CONTAINER, DEMOTE, BAN, BLOCK, STOP, STANDBY -> true;
+                };
+    }
+
+    private Optional<UnconfirmedFailure> unanswered(HistoryEntry failure) {
+        SecondOpinion note = MonitorHistory.noteOf(failure).orElse(NO_NOTE);
+        boolean isNew = note.question() == 0;
+        boolean asks =
+                isNew
+                        ? note.alarms() < SecondOpinion.MOST_ALARMS
+                        : failure.status() == ExecutionStatus.TIMED_OUT.code()
+                                && note.question() < retries(resource);
+        if (!asks || mustStopAtOnce()) return Optional.empty();
+        return alarm(Stage.OPEN, failure, note.alarms() + (isNew ? 1 : 0), note.question() + 1);
+    }
+
+    private boolean mustStopAtOnce() {
+        return !inventory.cib().hasQuorum() && inventory.options().stopsWithoutQuorum();
+    }
+
+    private Optional<UnconfirmedFailure> answered() {
+        HistoryEntry last = history.results().getLast();
+        List<SecondOpinion> notes = monitors.stream().flatMap(it -> noteOf(it).stream()).toList();
+        // Without a note the monitors have recovered before they could be asked.
+        if (notes.isEmpty())
+            return history.lastFailure().flatMap(_ -> alarm(Stage.REFUTED, last, 1, 0));
+        int alarms = notes.stream().mapToInt(SecondOpinion::alarms).max().orElseThrow();
+        if (notes.stream().anyMatch(it -> it.question() > 0))
+            return alarm(Stage.REFUTED, last, alarms, 0);
+        if (alarms == 0) return alarm(Stage.PAST, last, 0, 0);
+        long slowest = monitors.stream().mapToLong(Interval::roundedSeconds).max().orElseThrow();
+        Instant end =
+                timeOf(last)
+                        .plusSeconds(
+                                Math.max(UnconfirmedFailure.QUIET_TIME.toSeconds(), 3 * slowest));
+        if (!inventory.now().isBefore(end)) return alarm(Stage.EXPIRED, last, 0, 0);
+        inventory.ruleChanges().at(end);
+        return alarm(Stage.RECENT, last, alarms, 0);
+    }
+
+    private Optional<UnconfirmedFailure> alarm(
+            Stage stage, HistoryEntry since, int alarms, int question) {
+        boolean isCounted = stage == Stage.OPEN || stage == Stage.REFUTED;
+        var noted =
+                monitors.stream()
+                        .map(it ->
+                                new UnconfirmedFailure.Monitor(
+                                        it,
+                                        expectedExitCode,
+                                        attribute("fail-count", it),
+                                        new SecondOpinion(
+                                                alarms, question, realFailures(it, isCounted))))
+                        .toList();
+        return Optional.of(
+                new UnconfirmedFailure(
+                        resource, node, stage, timeOf(since), history.failures(), noted));
+    }
+
+    /// The monitor's fail count without the alarm. While the monitor has a note, no real failure has been added.
+    private int realFailures(Interval monitor, boolean isAlarmCounted) {
+        long count = number(attribute("fail-count", monitor));
+        if (isAlarmCounted && hasRaisedAlarm(monitor)) count--;
+        int noted =
+                noteOf(monitor).map(SecondOpinion::failures).orElse(SecondOpinion.MANY_FAILURES);
+        return Math.clamp(count, 0, noted);
+    }
+
+    /// Goes by the time of its last counted failure: the count may lag behind the history, and the failure of another
+    /// monitor may have replaced its own there.
+    private boolean hasRaisedAlarm(Interval monitor) {
+        long counted = number(attribute("last-failure", monitor));
+        return counted == 0
+                || history.results().stream()
+                        .filter(it -> it.interval().equals(monitor))
+                        .anyMatch(it ->
+                                counted > it.lastChange()
+                                        || (counted == it.lastChange()
+                                                && history.failures().contains(it)));
+    }
+
+    private Optional<SecondOpinion> noteOf(Interval monitor) {
+        return history.lastOf(monitor).flatMap(MonitorHistory::noteOf);
+    }
+
+    private String attribute(String kind, Interval monitor) {
+        return kind + "-" + name + "#monitor_" + monitor.millis();
+    }
+
+    /// `INFINITY` counts as a great many.
+    private long number(String attribute) {
+        return node.attribute(attribute)
+                .map(it -> LenientParser.integer(it).orElse(Integer.MAX_VALUE))
+                .orElse(0L);
+    }
+
+    /// Never in the future, whatever the host's clock says.
+    private Instant timeOf(HistoryEntry entry) {
+        return Instant.ofEpochSecond(
+                Math.min(Math.max(entry.lastChange(), 0), inventory.now().getEpochSecond()));
+    }
+}

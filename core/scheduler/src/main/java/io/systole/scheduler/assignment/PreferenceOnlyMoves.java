@@ -1,0 +1,208 @@
+package io.systole.scheduler.assignment;
+
+import io.systole.model.Behavior;
+import io.systole.model.Role;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.constraint.Location;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.NodeScores;
+import io.systole.scheduler.placement.ScoreContribution.Cause;
+import io.systole.scheduler.placement.SkippedMove;
+import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Keeps a resource on its node if a move would stop a healthy service, and only a preference speaks for it: a standing
+/// location of whatever score, or an emptier node.
+///
+/// It changes no score, and only chooses among the nodes that are open. So all that forbids a node works as ever.
+final class PreferenceOnlyMoves {
+    private final AssignmentContext context;
+    private final AssignmentBuilder builder;
+    private final Situation situation;
+    private final boolean applies;
+
+    PreferenceOnlyMoves(AssignmentContext context) {
+        this.context = context;
+        this.builder = context.builder;
+        this.situation = context.situation;
+        this.applies = context.inventory.policy().has(Behavior.IGNORE_MERE_PREFERENCES);
+    }
+
+    /// The node to take, where the scores alone would give `best`.
+    Node choose(Primitive primitive, Node best) {
+        var activity = situation.of(primitive);
+        if (!applies
+                || activity.active().contains(best)
+                || activity.failed()
+                || !isSingle(primitive)
+                || mayRelocate(primitive)) return best;
+        Set<Primitive> party = party(primitive);
+        NodeScores scores = builder.scores(primitive);
+        // Until its probes are back, it is taken to be where its dependents are.
+        Node home =
+                party.stream()
+                        .flatMap(it -> situation.currentNode(it).stream())
+                        .findFirst()
+                        .orElse(best);
+        if (home == best || !mayRunOn(primitive, home) || !builder.isOpen(home, scores))
+            return best;
+        var spared =
+                party.stream()
+                        .filter(it -> isToSpare(it, home))
+                        .findFirst()
+                        .or(() -> drivenAway(party, best));
+        if (spared.isEmpty()) return best;
+        Predicate<Node> isCalledTo =
+                node -> isForced(party, home, node) || pull(scores, node) > pull(scores, home);
+        if (isCalledTo.test(best)) return best;
+        for (Node node : builder.order().sorted(scores, Optional.of(home)))
+            if (builder.isOpen(node, scores)
+                    && scores.of(node).compareTo(scores.of(home)) > 0
+                    && isCalledTo.test(node)) return node;
+        note(party, home, new SkippedMove(primitive, best, spared.get()));
+        return home;
+    }
+
+    /// Whether the promoted instance keeps its role against one with more points, for a service that runs with it.
+    boolean keepsRole(Resource promoted, Resource rival) {
+        Node home = builder.location(promoted).orElseThrow();
+        Node target = builder.location(rival).orElseThrow();
+        if (!applies
+                || promoted.isBundled()
+                || mayRelocate(promoted)
+                || !promoted.primitives().stream().allMatch(it -> mayRunOn(it, home))) return false;
+        if (context.partners.thisWith(promoted).stream()
+                .anyMatch(it -> it.dependentRole() == Role.PROMOTED)) return false;
+        var party = new LinkedHashSet<Primitive>();
+        for (Colocation colocation : context.constraints.withThis(promoted.top()))
+            if (colocation.primaryRole() == Role.PROMOTED && colocation.score().isInfinity())
+                party.addAll(party(colocation.dependent()));
+        party.removeIf(it -> builder.node(it).filter(node -> node != home).isPresent());
+        var spared = party.stream().filter(it -> isToSpare(it, home)).findFirst();
+        party.addAll(promoted.primitives());
+        if (spared.isEmpty()
+                || context.inventory.nodes().stream()
+                        .anyMatch(node -> builder.isUsable(node) && isForced(party, home, node)))
+            return false;
+        note(party, home, new SkippedMove(spared.get(), target, spared.get()));
+        return true;
+    }
+
+    private void note(Set<Primitive> party, Node home, SkippedMove move) {
+        for (Primitive member : party) if (mayRunOn(member, home)) builder.note(member, move);
+    }
+
+    /// The resource, and all that must follow it.
+    private Set<Primitive> party(Resource leader) {
+        var party = new LinkedHashSet<Primitive>();
+        var open = new ArrayDeque<>(leader.primitives());
+        while (!open.isEmpty()) {
+            Primitive next = open.poll();
+            if (!party.add(next)) continue;
+            for (Resource owner : next.lineage())
+                for (Colocation colocation : context.constraints.withThis(owner))
+                    if (colocation.score().isInfinity())
+                        open.addAll(colocation.dependent().primitives());
+        }
+        return party;
+    }
+
+    /// A service that would have to leave the node if the party came: it must not run beside them, or they would take its room.
+    private Optional<Primitive> drivenAway(Set<Primitive> party, Node node) {
+        var rival =
+                party.stream()
+                        .flatMap(it -> it.lineage().stream())
+                        .flatMap(it -> context.constraints.withThis(it).stream())
+                        .filter(it -> it.score().isMinusInfinity())
+                        .flatMap(it -> it.dependent().primitives().stream())
+                        .filter(it -> wouldStay(it, node))
+                        .findFirst();
+        if (rival.isPresent()
+                || context.inventory.options().placement() == PlacementStrategy.DEFAULT)
+            return rival;
+        Utilization free = builder.free(node);
+        for (Primitive member : party) free = free.minus(builder.need(member));
+        Optional<Primitive> service = Optional.empty();
+        boolean allFit = true;
+        for (Primitive resident : situation.runningOn(node)) {
+            if (!builder.isUnassigned(resident) || builder.need(resident).byName().isEmpty())
+                continue;
+            if (wouldStay(resident, node)) service = Optional.of(resident);
+            allFit &= free.suffices(builder.need(resident));
+            free = free.minus(builder.need(resident));
+        }
+        return allFit ? Optional.empty() : service;
+    }
+
+    private boolean wouldStay(Primitive service, Node node) {
+        return isToSpare(service, node) && builder.isOpen(node, builder.scores(service));
+    }
+
+    /// Whether a request, or the state of the nodes, speaks for the target.
+    private boolean isForced(Set<Primitive> party, Node home, Node target) {
+        var wishes =
+                party.stream()
+                        .flatMap(it -> it.lineage().stream())
+                        .distinct()
+                        .flatMap(it -> context.constraints.locations(it).stream())
+                        .filter(it -> !it.isStanding())
+                        .flatMap(it -> it.wishes().stream())
+                        .toList();
+        return points(wishes, target) > points(wishes, home);
+    }
+
+    private static long points(List<Location.Wish> wishes, Node node) {
+        return wishes.stream()
+                .filter(it -> it.node() == node)
+                .mapToLong(it -> it.score().points())
+                .sum();
+    }
+
+    /// What its primaries and its failures say for a node. An address may follow a database by a finite score.
+    private static long pull(NodeScores scores, Node node) {
+        return scores.contributions(node).stream()
+                .filter(it ->
+                        it.cause() == Cause.COLOCATION
+                                || it.cause() == Cause.HOLD
+                                || it.cause() == Cause.HISTORY)
+                .mapToLong(it -> it.amount().points())
+                .sum();
+    }
+
+    private boolean isToSpare(Primitive service, Node node) {
+        return isSingle(service)
+                && !service.isMigratable()
+                && !service.isFenceDevice()
+                && !service.isConnection()
+                && !mayRelocate(service)
+                && builder.nextRole(service) != Role.STOPPED
+                && mayRunOn(service, node);
+    }
+
+    /// It runs well there, or the node is yet to be asked, as after a clean-up.
+    private boolean mayRunOn(Primitive primitive, Node node) {
+        var activity = situation.of(primitive);
+        return !activity.failed()
+                && (activity.isActive()
+                        ? activity.active().equals(List.of(node))
+                        : !activity.knownOn().contains(node));
+    }
+
+    private static boolean isSingle(Primitive primitive) {
+        return !(primitive.top() instanceof Clone) && !primitive.isBundled();
+    }
+
+    private static boolean mayRelocate(Resource resource) {
+        return resource.meta("on-preference").filter("relocate"::equalsIgnoreCase).isPresent();
+    }
+}

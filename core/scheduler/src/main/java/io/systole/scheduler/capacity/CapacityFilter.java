@@ -1,0 +1,92 @@
+package io.systole.scheduler.capacity;
+
+import io.systole.model.Behavior;
+import io.systole.model.Policy;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.NodeScores;
+import io.systole.scheduler.placement.Placements;
+import io.systole.scheduler.placement.Utilization;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Finds the nodes that have too little free capacity for a resource.
+///
+/// If some node has room for all resources that must run together, every node without that room is too small. Otherwise
+/// only nodes without room for the resource alone are, and the most capable node is recommended.
+///
+/// @param tooSmall open nodes to be banned
+/// @param recommended the most capable node, if no node has room for all
+public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
+    public static final CapacityFilter NO_LIMIT = new CapacityFilter(List.of(), Optional.empty());
+
+    /// The capacity that the unassigned resources of a set need. They must run together.
+    ///
+    /// @param needs what a primitive needs
+    public static Utilization need(
+            List<Resource> together,
+            Function<Primitive, Utilization> needs,
+            Placements placements) {
+        return CapacityNeed.of(together, placements, needs);
+    }
+
+    /// @param need of the resource
+    /// @param needOfAll of the resource and all that must run on its node
+    /// @param policy decides which of several equally capable nodes is recommended
+    public static CapacityFilter of(
+            Primitive resource,
+            Utilization need,
+            Utilization needOfAll,
+            Function<Node, Utilization> free,
+            Placements placements,
+            Policy policy) {
+        NodeScores scores = placements.scores(resource);
+        var open = new ArrayList<Node>();
+        for (Node node : scores.nodes()) if (placements.isOpen(node, scores)) open.add(node);
+        var tooSmallForAll = tooSmall(open, needOfAll, free);
+        if (tooSmallForAll.size() < open.size())
+            return new CapacityFilter(tooSmallForAll, Optional.empty());
+        var recommended =
+                policy.has(Behavior.BALANCE_CALMLY)
+                        ? mostCapable(open, free)
+                        : firstMostCapable(inHashOrder(scores, open), free);
+        return new CapacityFilter(tooSmall(open, need, free), recommended);
+    }
+
+    private static List<Node> inHashOrder(NodeScores scores, List<Node> nodes) {
+        return HashTableOrder.of(scores.nodes()).stream().filter(nodes::contains).toList();
+    }
+
+    private static List<Node> tooSmall(
+            List<Node> nodes, Utilization need, Function<Node, Utilization> free) {
+        var small = new ArrayList<Node>();
+        for (Node node : nodes) if (!free.apply(node).suffices(need)) small.add(node);
+        return small;
+    }
+
+    /// Returns the first of several equally capable nodes.
+    private static Optional<Node> firstMostCapable(
+            List<Node> nodes, Function<Node, Utilization> free) {
+        return nodes.stream()
+                .reduce((best, node) ->
+                        free.apply(node).compareFreeCapacity(free.apply(best)) < 0 ? node : best);
+    }
+
+    /// Returns nothing if several nodes are equally capable.
+    private static Optional<Node> mostCapable(List<Node> nodes, Function<Node, Utilization> free) {
+        Optional<Node> best = Optional.empty();
+        boolean tied = false;
+        for (Node node : nodes) {
+            int order =
+                    best.isEmpty()
+                            ? -1
+                            : free.apply(node).compareFreeCapacity(free.apply(best.get()));
+            if (order < 0) best = Optional.of(node);
+            tied = order == 0 || (tied && order > 0);
+        }
+        return tied ? Optional.empty() : best;
+    }
+}

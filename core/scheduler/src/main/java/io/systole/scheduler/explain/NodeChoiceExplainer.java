@@ -1,0 +1,101 @@
+package io.systole.scheduler.explain;
+
+import io.systole.scheduler.explain.WhyNot.Verdict;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Answers "why there?" and "why not there?".
+record NodeChoiceExplainer(DecidedPlan decided) {
+
+    /// How every node stood when the resource was placed. Partners are named, and not followed.
+    NodeChoice choice(Primitive primitive) {
+        var place = decided.place(primitive);
+        var scores = decided.assignment.scores(primitive);
+        var standings = new ArrayList<NodeRating>();
+        for (Node node : decided.inventory.nodes()) {
+            if (!node.isClusterNode() && !scores.has(node)) continue;
+            boolean chosen = place.filter(node::equals).isPresent();
+            List<Cause> obstacles =
+                    chosen ? List.of() : obstacles(primitive, node, new CauseSearch(decided, 1));
+            var parts = ScorePart.of(scores, node);
+            standings.add(new NodeRating(node.name(), chosen, scores.of(node), parts, obstacles));
+        }
+        standings.sort(
+                Comparator.comparing(NodeRating::chosen)
+                        .thenComparing(NodeRating::score)
+                        .reversed());
+        return new NodeChoice(primitive.id(), place.map(Node::name), standings);
+    }
+
+    private List<Cause> obstacles(Primitive primitive, Node node, CauseSearch search) {
+        if (!decided.isPlaced(primitive, node)) return search.against(primitive, node);
+        var why = new CauseSearch(decided).of(primitive);
+        return List.of(
+                new Reason.Prevented(primitive.plainName(), node.name(), Cause.sentences(why))
+                        .from(why));
+    }
+
+    /// About the resource of that very id; else about the copies that share the bare id.
+    Optional<WhyNot> whyNot(String name, Node node) {
+        var copy = decided.inventory.all().stream().filter(it -> it.baseId().equals(name));
+        var exact = decided.inventory.resource(name).map(NamedInstances::of);
+        return exact.or(() -> copy.findFirst().map(it -> NamedInstances.of(it, name)))
+                .filter(named -> !named.all().isEmpty())
+                .map(named -> named.isMany() ? ofCopies(named, node) : ofMembers(named, node));
+    }
+
+    /// For a group the first member that is not there answers.
+    private WhyNot ofMembers(NamedInstances named, Node node) {
+        return named.all().stream()
+                .map(member -> answer(member.id(), member, node))
+                .filter(answer -> !answer.verdict().isThere())
+                .findFirst()
+                .orElseGet(() -> answer(named.name(), named.all().getFirst(), node));
+    }
+
+    private WhyNot answer(String name, Primitive primitive, Node node) {
+        Outcome outcome = decided.outcome(primitive);
+        boolean ends = outcome.after().contains(node.name());
+        Verdict verdict = ends ? Verdict.COMES : Verdict.STAYS_AWAY;
+        if (outcome.before().contains(node.name())) verdict = ends ? Verdict.STAYS : Verdict.LEAVES;
+        var found = new ArrayList<Cause>();
+        if (!ends) {
+            found.addAll(obstacles(primitive, node, new CauseSearch(decided)));
+            found.addAll(new ApparentObstacles(decided).of(primitive));
+        }
+        return new WhyNot(
+                name,
+                node.name(),
+                verdict,
+                outcome.change().map(_ -> ChangeText.render(outcome)),
+                found);
+    }
+
+    private WhyNot ofCopies(NamedInstances copies, Node node) {
+        for (Primitive copy : copies.all())
+            if (decided.isPlaced(copy, node)) return answer(copies.name(), copy, node);
+        boolean there =
+                copies.all().stream()
+                        .anyMatch(copy -> decided.situation.of(copy).active().contains(node));
+        var places =
+                copies.all().stream()
+                        .flatMap(copy -> decided.place(copy).stream())
+                        .distinct()
+                        .toList();
+        String what =
+                places.isEmpty()
+                        ? "No instance of %s is assigned to a node.".formatted(copies.name())
+                        : "The instances of %s are assigned to %s."
+                                .formatted(copies.name(), ReasonText.list(places));
+        return new WhyNot(
+                copies.name(),
+                node.name(),
+                there ? Verdict.LEAVES : Verdict.STAYS_AWAY,
+                Optional.of(what),
+                new NodeObstacles(new CauseSearch(decided), decided).of(copies, node));
+    }
+}

@@ -1,0 +1,102 @@
+package io.systole.scheduler.graph;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.plan.PlannedInput;
+import io.systole.scheduler.situation.Situation;
+import io.systole.transition.GraphDiagram;
+import io.systole.transition.GraphDiagram.Arrow;
+import io.systole.transition.GraphDiagram.Box;
+import io.systole.transition.GraphDiagram.Look;
+import io.systole.transition.TransitionGraph;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/// Draws the transition as a diagram, with the actions that were left out.
+public final class GraphDiagramWriter {
+    private final Situation situation;
+    private final Assignment assignment;
+    private final BitSet inGraph = new BitSet();
+    private final BitSet shown = new BitSet();
+
+    private GraphDiagramWriter(Situation situation, Assignment assignment) {
+        this.situation = situation;
+        this.assignment = assignment;
+    }
+
+    /// @param graph written from the same plan just before
+    public static GraphDiagram draw(
+            ActionPlan plan, TransitionGraph graph, Situation situation, Assignment assignment) {
+        var writer = new GraphDiagramWriter(situation, assignment);
+        for (var synapse : graph.synapses()) writer.inGraph.set(synapse.step().id());
+        var boxes = new ArrayList<Box>();
+        for (PlannedAction action : plan.actions().reversed()) boxes.add(writer.box(action));
+        var arrows = new ArrayList<Arrow>();
+        for (PlannedAction action : plan.actions().reversed()) {
+            for (PlannedInput input : plan.inputs(action)) writer.arrow(input, action, arrows);
+        }
+        return new GraphDiagram(boxes, arrows);
+    }
+
+    private Box box(PlannedAction action) {
+        Look look = look(action);
+        boolean isShown = look == Look.DONE || look == Look.BLOCKED;
+        if (isShown) shown.set(action.id());
+        return new Box(action.id(), name(action), look, action.isPseudo(), isShown);
+    }
+
+    private Look look(PlannedAction action) {
+        if (inGraph.get(action.id())) return Look.DONE;
+        if (action.resource().filter(resource -> !assignment.isManaged(resource)).isPresent())
+            return Look.UNMANAGED;
+        return action.isOptional() ? Look.OPTIONAL : Look.BLOCKED;
+    }
+
+    private void arrow(PlannedInput input, PlannedAction then, List<Arrow> arrows) {
+        PlannedAction first = input.action();
+        boolean taken = input.isTaken();
+        if (input.isDisabled() && !taken) return;
+        boolean bothShown = shown.get(first.id()) && shown.get(then.id());
+        boolean drawn =
+                taken || (bothShown && !input.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET));
+        arrows.add(new Arrow(first.id(), name(first), then.id(), name(then), taken, drawn));
+    }
+
+    private String name(PlannedAction action) {
+        String host =
+                action.node()
+                        .map(node -> " " + node.name())
+                        .orElse(action.isPseudo() ? "" : " <none>");
+        String prefix = action.cancelledTask().isPresent() ? "Cancel " : "";
+        var history =
+                action.resource()
+                        .flatMap((Resource resource) -> situation.of(resource).historyId());
+        if (history.isPresent()) return prefix + historyKey(action, history.get()) + host;
+        if (action.is(Task.FENCE))
+            return "stonith '" + action.meta().get("stonith_action") + "'" + host;
+        if (host.isEmpty()) return action.key();
+        return prefix + (action.resource().isPresent() ? action.key() : action.task()) + host;
+    }
+
+    private static String historyKey(PlannedAction action, String history) {
+        boolean notifies = action.is(Task.NOTIFY) || action.is(Task.NOTIFIED);
+        if (notifies) {
+            return history
+                    + "_"
+                    + action.meta().get("notify_key_type")
+                    + "_notify_"
+                    + action.meta().get("notify_key_operation")
+                    + "_0";
+        }
+        return history
+                + "_"
+                + action.cancelledTask().orElse(action.task())
+                + "_"
+                + action.intervalMillis();
+    }
+}

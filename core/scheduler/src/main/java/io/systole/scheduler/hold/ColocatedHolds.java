@@ -1,0 +1,123 @@
+package io.systole.scheduler.hold;
+
+import io.systole.model.Role;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.inventory.Bundle;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.placement.FixedPlacement;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Adds holds for everything that must run with the held resources, and does.
+record ColocatedHolds(RunningResources running) {
+    static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
+        return new PlanRestrictions(
+                new ColocatedHolds(review.running()).addTo(found.pins()), found.bans());
+    }
+
+    List<FixedPlacement> addTo(Collection<? extends FixedPlacement> pins) {
+        var all = new LinkedHashMap<Primitive, FixedPlacement>();
+        Deque<FixedPlacement> open = new ArrayDeque<>(pins);
+        while (!open.isEmpty()) {
+            FixedPlacement pin = open.poll();
+            if (all.putIfAbsent(pin.resource(), pin) != null || !(pin instanceof Hold hold))
+                continue;
+            companions(hold)
+                    .forEach((partner, rule) -> {
+                        if (!all.containsKey(partner)) open.add(holdWith(hold, partner, rule));
+                    });
+        }
+        return List.copyOf(all.values());
+    }
+
+    /// What must run with a VM that can't move. Clone instances are left out: they stay only if the plan would take them away.
+    List<Hold> queuedBehind(Primitive vm, MigrationState state) {
+        var waiting =
+                new Hold(
+                        vm,
+                        state.node().orElseThrow(),
+                        Hold.Strength.KEEP_NODE,
+                        new HoldReason.Migration(state));
+        var holds = new ArrayList<Hold>();
+        companions(waiting)
+                .forEach((partner, rule) -> {
+                    if (!(partner.top() instanceof Clone) && !running.settlesMigration(partner))
+                        holds.add(holdWith(waiting, partner, rule));
+                });
+        return holds;
+    }
+
+    private static Hold holdWith(Hold hold, Primitive partner, String rule) {
+        return new Hold(
+                partner,
+                hold.node(),
+                Hold.Strength.KEEP_NODE,
+                new HoldReason.Accompanies(hold.resource(), rule));
+    }
+
+    /// The resources on the same node that must run with it, with the id of the constraint.
+    private Map<Primitive, String> companions(Hold hold) {
+
+        var companions = new LinkedHashMap<Primitive, String>();
+        for (Primitive part : restOfReplica(hold.resource()))
+            if (isHeldBy(hold, part)) companions.put(part, part.topIncludingBundle().id());
+        for (Colocation colocation : running.colocations(hold.resource())) {
+            if (!colocation.score().isInfinity()) continue;
+            if (isOneOfSeveral(hold.resource(), colocation)) continue;
+            for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
+                if (end.includes(hold.resource())) continue;
+                end.forEachPrimitive(partner -> {
+                    if (isHeldBy(hold, partner))
+                        companions.put(
+                                partner,
+                                colocation.explicit()
+                                        ? colocation.id()
+                                        : colocation.primary().topIncludingBundle().id());
+                });
+            }
+        }
+        return companions;
+    }
+
+    private boolean isHeldBy(Hold hold, Primitive partner) {
+        return running.canBeHeld(partner) && running.node(partner) == hold.node();
+    }
+
+    /// The address of a bundle's container, and the connection to it, are on the same node as the container.
+    private static List<Primitive> restOfReplica(Primitive held) {
+        if (!(held.topIncludingBundle() instanceof Bundle bundle)) return List.of();
+        return bundle.replicas().stream()
+                .map(replica ->
+                        Stream.of(
+                                        Optional.of(replica.container()),
+                                        replica.address(),
+                                        replica.connection())
+                                .flatMap(Optional::stream)
+                                .toList())
+                .filter(parts -> parts.contains(held))
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /// Whether a dependent can use another instance of the clone instead. It can't if it needs a promoted one, or if
+    /// the instances notify each other: then it could move only after all of them have been notified.
+    private static boolean isOneOfSeveral(Primitive held, Colocation colocation) {
+        return colocation.primary() instanceof Clone clone
+                && clone.isAncestorOf(held)
+                && !clone.options().notifies()
+                && !colocation.dependent().includes(held)
+                && colocation.primaryRole() != Role.PROMOTED;
+    }
+}

@@ -1,0 +1,32 @@
+package io.systole.scheduler.hold;
+
+import io.systole.scheduler.placement.FixedPlacement;
+import io.systole.scheduler.placement.Holds;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What the next plan has to respect.
+record PlanRestrictions(List<FixedPlacement> pins, List<Holds.Ban> bans) {
+    static final PlanRestrictions NONE = new PlanRestrictions(List.of(), List.of());
+
+    static PlanRestrictions by(FixedPlacement pin) {
+        return NONE.withPins(List.of(pin));
+    }
+
+    static PlanRestrictions by(Holds.Ban ban) {
+        return NONE.withBans(List.of(ban));
+    }
+
+    PlanRestrictions withPins(List<? extends FixedPlacement> more) {
+        return new PlanRestrictions(
+                Stream.<FixedPlacement>concat(pins.stream(), more.stream()).toList(), bans);
+    }
+
+    PlanRestrictions withBans(List<Holds.Ban> more) {
+        return new PlanRestrictions(pins, Stream.concat(bans.stream(), more.stream()).toList());
+    }
+
+    Holds addedTo(Holds holds) {
+        return holds.with(pins, bans);
+    }
+}

@@ -1,0 +1,96 @@
+package io.systole.scheduler.migration;
+
+import static io.systole.scheduler.plan.ActionOrder.side;
+
+import io.systole.model.Behavior;
+import io.systole.model.Interval;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OperationOptions;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ArrivalMonitor;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.MigrationMeta;
+import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.plan.Necessity;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.situation.ResourceActivity;
+import java.util.HashMap;
+import java.util.Optional;
+
+/// Plans the thorough check after a live migration, which only the `continuity` policy makes.
+///
+/// A resource that asks for it is checked after `migrate_from`, and everything that waits for its start on the target
+/// waits for the check, too. If the transition was aborted before the check, it is made later.
+public final class ArrivalMonitorPlanner {
+    private ArrivalMonitorPlanner() {}
+
+    public static void plan(
+            PlanDraft draft,
+            Primitive resource,
+            MoveKind move,
+            ResourceActivity activity,
+            Inventory inventory) {
+        if (inventory.policy().has(Behavior.CHECK_AFTER_MIGRATION))
+            ArrivalMonitor.of(resource)
+                    .filter(_ -> isHarmless(inventory, resource))
+                    .ifPresent(check -> plan(draft, resource, move, activity, check));
+    }
+
+    /// Whether its result neither replaces that of the migration nor can reset the host.
+    private static boolean isHarmless(Inventory inventory, Primitive resource) {
+        return inventory.cib().pacemaker().recordsMigrationsSeparately()
+                && !OperationOptions.of(
+                                inventory, resource, Task.MONITOR, Interval.ONCE, Optional.empty())
+                        .failureResetsHost(inventory.options());
+    }
+
+    private static void plan(
+            PlanDraft draft,
+            Primitive resource,
+            MoveKind move,
+            ResourceActivity activity,
+            ArrivalMonitor check) {
+        switch (move) {
+            case MoveKind.Live live -> {
+                Action monitor = monitor(draft, resource, live.to(), check);
+                draft.newest(resource, Task.MIGRATE_FROM, live.to())
+                        .ifPresent(migrateFrom ->
+                                draft.relate(
+                                        migrateFrom, monitor, OrderFlag.PLAIN, OrderFlag.GATE));
+                draft.newest(resource, Task.START, live.to())
+                        .ifPresent(start -> draft.relate(monitor, start, OrderFlag.PLAIN));
+            }
+            case MoveKind.None _ ->
+                    missedCheck(activity)
+                            .ifPresent(node -> {
+                                Action monitor = monitor(draft, resource, node, check);
+                                draft.order(
+                                        side(monitor), side(resource, Task.STOP), OrderFlag.PLAIN);
+                            });
+            case MoveKind.Cold _ -> {}
+        }
+    }
+
+    private static Optional<Node> missedCheck(ResourceActivity activity) {
+        boolean isHealthy =
+                activity.managed() && !activity.failed() && activity.requiredNode().isEmpty();
+        return isHealthy && activity.active().size() == 1
+                ? activity.migrations().uncheckedOn().filter(activity.active()::contains)
+                : Optional.empty();
+    }
+
+    private static Action monitor(
+            PlanDraft draft, Primitive resource, Node node, ArrivalMonitor check) {
+        String key = resource.id() + "_" + MigrationMeta.CHECK + "_0";
+        Action monitor = draft.obtainKeyed(resource, key, Task.MONITOR, node, Necessity.REQUIRED);
+        var parameters = new HashMap<>(monitor.ownParameters());
+        parameters.put("OCF_CHECK_LEVEL", Integer.toString(check.level()));
+        monitor.setOwnParameters(parameters);
+        monitor.setMeta(MigrationMeta.CHECK, Integer.toString(check.level()));
+        monitor.setMeta("on-migration-check-fail", check.answer().toString());
+        return monitor;
+    }
+}

@@ -1,0 +1,90 @@
+package io.systole.scheduler.migration;
+
+import io.systole.model.ExitCode;
+import io.systole.model.Interval;
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.drift.Drift;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OperationOptions;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ChangeMonitor;
+import io.systole.scheduler.migrationhistory.InconclusiveChange;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionOrder;
+import io.systole.scheduler.plan.Necessity;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.situation.Situation;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+
+/// Plans the [ChangeMonitor], and passes on from step to step that a resource has not been started since its change.
+public final class ChangeMonitorPlanner {
+    private ChangeMonitorPlanner() {}
+
+    /// A resource that is between two nodes is not asked for: the steps that settle its migration have the new parameters.
+    public static void plan(
+            PlanDraft draft, Situation situation, Primitive resource, Node node, int question) {
+        var activity = situation.of(resource);
+        boolean isMigrating = activity.pending().filter(it -> it.task().isMigration()).isPresent();
+        if (activity.active().size() > 1 || activity.isLocationUncertain() || isMigrating) return;
+        Action check = check(draft, situation, resource, node, question);
+        for (Task then : List.of(Task.MIGRATE_TO, Task.PROMOTE, Task.DEMOTE, Task.STOP))
+            draft.order(ActionOrder.side(check), ActionOrder.side(resource, then), OrderFlag.PLAIN);
+    }
+
+    /// Starts the recurring monitor that settles a [InconclusiveChange].
+    public static void confirm(
+            PlanDraft draft, Situation situation, Primitive resource, Node node, int question) {
+        var probe =
+                OperationOptions.of(
+                        situation.inventory(),
+                        resource,
+                        Task.MONITOR,
+                        Interval.ONCE,
+                        Optional.of(node));
+        Action monitor = draft.another(resource, Task.MONITOR, InconclusiveChange.INTERVAL, node);
+        monitor.setMeta(ChangeMonitor.NAME, Integer.toString(question));
+        monitor.setMeta("timeout", Long.toString(probe.timeout().toMillis()));
+        monitor.setMeta("start-delay", "0");
+        // It is expected to fail, which must neither leave it pending nor be counted.
+        monitor.setMeta("record-pending", "false");
+        monitor.setMeta("on-fail", "ignore");
+    }
+
+    static Action check(
+            PlanDraft draft, Situation situation, Primitive resource, Node node, int question) {
+        String key = resource.id() + "_" + ChangeMonitor.NAME + "_0";
+        Action check = draft.obtainKeyed(resource, key, Task.MONITOR, node, Necessity.REQUIRED);
+        check.setMeta(ChangeMonitor.NAME, Integer.toString(question));
+        if (question != ChangeMonitor.REMINDER || situation.of(resource).change().isKept())
+            check.setMeta(ChangeMonitor.KEPT, "1");
+        if (situation.of(resource).role() == Role.PROMOTED)
+            check.setMeta("op_target_rc", Integer.toString(ExitCode.PROMOTED));
+        return check;
+    }
+
+    /// Marks the actions of resources that keep running after a change, unless this plan starts them.
+    public static void mark(List<Action> chosen, Situation situation, Drift drift) {
+        var started = new HashSet<Primitive>();
+        for (Action action : chosen)
+            if (action.is(Task.START) && !action.isPseudo())
+                action.primitive().ifPresent(started::add);
+        for (Action action : chosen) {
+            Primitive resource = action.primitive().orElse(null);
+            if (resource == null || started.contains(resource)) continue;
+            var activity = situation.of(resource);
+            if (!activity.change().isKept() && !drift.needsCheck(resource)) continue;
+            action.setMeta(ChangeMonitor.KEPT, "1");
+            // A host that rightly said "not running" would forget the parameters of what may have
+            // arrived.
+            if (activity.isLocationUncertain()
+                    && action.is(Task.MONITOR)
+                    && !action.isRecurring()
+                    && activity.role() != Role.PROMOTED)
+                action.setMeta("op_target_rc", Integer.toString(ExitCode.OK));
+        }
+    }
+}

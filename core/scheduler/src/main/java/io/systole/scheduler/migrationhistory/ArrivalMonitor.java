@@ -1,0 +1,93 @@
+package io.systole.scheduler.migrationhistory;
+
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.LenientParser;
+import io.systole.model.StepNumber.Note;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Primitive;
+import java.util.List;
+import java.util.Optional;
+
+/// An additional check of a resource after live migration, configured by meta-attributes. Only the policy `continuity`
+/// uses it. What runs inside a VM may not have survived the migration, and `migrate_from` can't detect that.
+///
+/// | meta-attribute | default | meaning |
+/// |---|---|---|
+/// | `migration-check` | none | OCF check level of a monitor that runs once after each live migration |
+/// | `on-migration-check-fail` | `alert` | `alert`: the failure is reported and nothing is stopped; `restart`: the resource is recovered |
+///
+/// The check is a `monitor` with the meta-attribute `migration_check`. Its result is distinguished from that of a probe
+/// by the step number ([StepNumber]). If it finds that nothing runs at all, that
+/// counts like the result of any other monitor.
+///
+/// The check is also made if the resource only seems to have arrived, because it runs on the target and not on the
+/// source. A paused copy that was left behind by a failed migration gives the same answers when the resource later dies
+/// on the source, and nothing else reveals the difference.
+///
+/// @param level greater than 0
+public record ArrivalMonitor(int level, Answer answer) {
+    /// The meta-attribute.
+    public static final String NAME = "migration-check";
+
+    /// What a failed check leads to.
+    public enum Answer {
+        ALERT,
+        RESTART;
+
+        @Override
+        public String toString() {
+            return switch (this) {
+                case ALERT -> "alert";
+                case RESTART -> "restart";
+            };
+        }
+    }
+
+    /// Empty unless a level greater than 0 is set.
+    public static Optional<ArrivalMonitor> of(Primitive resource) {
+        int level = (int) LenientParser.integer(resource.meta(NAME).orElse("")).orElse(0);
+        return level > 0
+                ? Optional.of(new ArrivalMonitor(level, answerOf(resource)))
+                : Optional.empty();
+    }
+
+    /// What a failed check of the resource leads to, even if checks are no longer configured.
+    public static Answer answerOf(Primitive resource) {
+        return resource.meta("on-migration-check-fail")
+                        .filter(Answer.RESTART.toString()::equalsIgnoreCase)
+                        .isPresent()
+                ? Answer.RESTART
+                : Answer.ALERT;
+    }
+
+    public static boolean isResult(HistoryEntry entry) {
+        return entry.note() instanceof Note.ArrivalCheck;
+    }
+
+    /// The entries without results of such checks.
+    public static List<HistoryEntry> withoutResults(List<HistoryEntry> entries) {
+        for (HistoryEntry entry : entries)
+            if (isResult(entry)) return entries.stream().filter(it -> !isResult(it)).toList();
+        return entries;
+    }
+
+    /// Whether the resource has arrived on the node without a completed check since, for example because the transition
+    /// was interrupted.
+    ///
+    /// @param entries of one node, oldest first
+    public static boolean isDue(List<HistoryEntry> entries) {
+        boolean due = false;
+        for (HistoryEntry entry : entries) {
+            if (entry.isPending()) continue;
+            due =
+                    switch (entry.task()) {
+                        case Task.MIGRATE_FROM -> entry.succeeded();
+                        case Task.START, Task.STOP, Task.MIGRATE_TO -> false;
+                        case Task.MONITOR ->
+                                due && !isResult(entry) && !ChangeMonitor.isResult(entry);
+                        default -> due;
+                    };
+        }
+        return due;
+    }
+}

@@ -1,0 +1,297 @@
+package io.systole.scheduler.outage;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.ConstraintIndex;
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.ServingInstances;
+import io.systole.scheduler.outage.Interruption.Cause;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.plan.PlannedInput;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Which resource causes another to be interrupted or blocked. Consent is judged and answers are explained along the same links.
+final class OutageCauses {
+    private final Situation situation;
+    private final Assignment assignment;
+    private final ActionPlan plan;
+    private final PlanEffects effects;
+    private final ConstraintIndex index;
+    private final DirectCauses own;
+    private final ServingInstances serving;
+    private final Map<Primitive, Cause> traced = new HashMap<>();
+
+    OutageCauses(PlanEffects effects, ConstraintIndex index, DirectCauses own) {
+        this.situation = effects.situation;
+        this.assignment = effects.assignment;
+        this.plan = effects.plan;
+        this.effects = effects;
+        this.index = index;
+        this.own = own;
+        this.serving = new ServingInstances(situation, assignment);
+    }
+
+    /// Where its interruption begins.
+    Cause of(Primitive interrupted) {
+        return traced.computeIfAbsent(interrupted, this::trace);
+    }
+
+    /// The next link of its interruption first, then those that the reasons of its actions name.
+    ///
+    /// @param widely then also those that it can never get, or is ordered after
+    Stream<Primitive> suspects(Primitive resource, boolean widely) {
+        var found = new ArrayList<Primitive>();
+        Cause cause = traced.get(resource);
+        if (cause != null && !cause.isOwn()) found.add(cause.chain().get(1));
+        found.addAll(named(resource));
+        if (widely) {
+            var seen = new HashSet<PlannedAction>();
+            steps(resource).flatMap(step -> impossible(step, resource, seen)).forEach(found::add);
+            found.addAll(index.dependencies(resource));
+        }
+        return found.stream().distinct();
+    }
+
+    private Cause trace(Primitive resource) {
+        var found = follow(resource, new ArrayList<>(), new HashSet<>());
+        var cause =
+                found.filter(it -> !mayBePrevented(it))
+                        .or(() -> inevitable(resource))
+                        .or(() -> stoppedWithPrimary(List.of(resource), new HashSet<>()))
+                        .or(() -> found)
+                        .orElseGet(() -> new Cause(own.fallback(resource), List.of(resource)));
+        if (cause.isOwn() || !cause.kind().isForced()) return cause;
+        Primitive next = cause.chain().get(1);
+        boolean needless =
+                cause.kind() == InterruptionCause.DEPENDENCY_DOWN
+                        ? !hasBeenUsed(resource, cause)
+                        : isServedByAnother(resource, next) || isWithoutPartner(resource, next);
+        if (!needless) return cause;
+        boolean stays = assignment.node(resource).equals(situation.currentNode(resource));
+        return new Cause(
+                stays ? InterruptionCause.RUNS_WITHOUT : InterruptionCause.TARGET_UNSERVED,
+                cause.chain());
+    }
+
+    private static boolean mayBePrevented(Cause cause) {
+        return !cause.kind().isForced() && !cause.kind().isAskedFor();
+    }
+
+    /// If several dependencies interrupt it, one whose interruption can't be prevented: then it is no use to hold the
+    /// others.
+    private Optional<Cause> inevitable(Primitive resource) {
+        for (Primitive first : index.dependencies(resource)) {
+            if (first.top() instanceof Clone
+                    || effects.interruption(first).isEmpty()
+                    || isOneOfEnough(resource, first)) continue;
+            var cause = own.of(first).map(kind -> new Cause(kind, List.of(resource, first)));
+            if (cause.filter(found -> !mayBePrevented(found)).isPresent()) return cause;
+        }
+        return Optional.empty();
+    }
+
+    /// The last of the chain has no node, because what it must run with is stopped on request.
+    private Optional<Cause> stoppedWithPrimary(List<Primitive> chain, Set<Primitive> seen) {
+        Primitive last = chain.getLast();
+        if (assignment.node(last).isPresent() || !seen.add(last)) return Optional.empty();
+        var asked =
+                own.of(last)
+                        .filter(it ->
+                                it == InterruptionCause.DISABLED
+                                        || it == InterruptionCause.TICKET_LOST);
+        if (asked.isPresent()) return Optional.of(new Cause(asked.get(), chain));
+        var here = situation.of(last).active();
+        return index.primaries(last).stream()
+                .filter(it -> it.score().isInfinity() && it.dependentRole() != Role.PROMOTED)
+                .flatMap(it -> it.primary().primitives().stream())
+                .filter(it -> !Collections.disjoint(situation.of(it).active(), here))
+                .map(it -> Stream.concat(chain.stream(), Stream.of(it)).toList())
+                .flatMap(longer -> stoppedWithPrimary(longer, seen).stream())
+                .findFirst();
+    }
+
+    /// Whether the resource has been using on its node what can't start.
+    private boolean hasBeenUsed(Primitive resource, Cause cause) {
+        Primitive next = cause.chain().get(1);
+        var here = situation.currentNode(resource);
+        if (here.isEmpty() || !(next.top() instanceof Clone clone))
+            return situation.of(next).isActive() || !resource.isMigratable();
+        boolean stays = assignment.node(resource).equals(here);
+        if (stays && !resource.isMigratable()) return true;
+        return clone.primitives().stream()
+                .map(situation::of)
+                .anyMatch(it -> it.active().contains(here.get()) && (stays || it.failed()));
+    }
+
+    /// Whether another instance of the same clone serves the resource: one on its node that runs well and stays or may
+    /// stay, or, if none runs on its node, one on another node that stays.
+    private boolean isServedByAnother(Primitive resource, Primitive instance) {
+        if (!(instance.top() instanceof Clone)) return false;
+        var dependencies = index.dependencies(resource);
+        var instances =
+                ServingInstances.interchangeableWith(instance).stream()
+                        .filter(it -> it == instance || dependencies.contains(it))
+                        .toList();
+        var used = serving.among(instances, situation.of(resource).active());
+        boolean isUsed = used.instances().contains(instance);
+        for (Primitive other : used.instances()) {
+            if (other == instance) continue;
+            boolean lasts = effects.interruption(other).isEmpty();
+            boolean mayStay = !isUsed && isHealthy(other) && own.of(other).isEmpty();
+            if (used.isLocal() ? lasts || mayStay : lasts && isHealthy(other)) return true;
+        }
+        return false;
+    }
+
+    /// Whether the resource needs only some members of a set, and enough others stay up.
+    private boolean isOneOfEnough(Primitive resource, Primitive member) {
+        List<String> ids = index.between(member, resource);
+        return !(member.top() instanceof Clone)
+                && index.all().orderings().stream()
+                                .filter(it ->
+                                        it instanceof Ordering.AtLeast some
+                                                && ids.contains(some.constraintId())
+                                                && hasEnough(some))
+                                .count()
+                        == ids.size();
+    }
+
+    private boolean hasEnough(Ordering.AtLeast ordering) {
+        return ordering.firsts().stream()
+                        .filter(it ->
+                                it.comesUp()
+                                        && it.resource().primitives().stream()
+                                                .allMatch(part -> isHealthy(part) && !isDown(part)))
+                        .count()
+                >= ordering.minimum();
+    }
+
+    /// It must run beside the other, but isn't ordered after it, and has been running without it.
+    private boolean isWithoutPartner(Primitive resource, Primitive partner) {
+        boolean isInOrderedGroup =
+                resource.parent().orElse(null) instanceof Group group
+                        && group.isOrdered()
+                        && group.includes(partner);
+        return !isInOrderedGroup
+                && index.between(partner, resource).isEmpty()
+                && !index.colocations(resource, partner).isEmpty()
+                && Collections.disjoint(
+                        situation.of(partner).active(), situation.of(resource).active());
+    }
+
+    private boolean isHealthy(Primitive resource) {
+        var activity = situation.of(resource);
+        return activity.isActive() && !activity.failed() && !activity.blocked();
+    }
+
+    private Optional<Cause> follow(Primitive resource, List<Primitive> chain, Set<Primitive> seen) {
+        if (!seen.add(resource)) return Optional.empty();
+        chain.add(resource);
+        var itself = own.of(resource).map(kind -> new Cause(kind, chain));
+        boolean couldLeave = own.couldLeave(resource);
+        if (itself.isPresent() && !couldLeave) return itself;
+        var next = new ArrayList<>(named(resource));
+        if (!couldLeave && cantStart(resource))
+            for (Primitive first : index.dependencies(resource))
+                if (isDown(first)
+                        && !isServedByAnother(resource, first)
+                        && !isOneOfEnough(resource, first)) next.add(first);
+        for (Primitive culprit : next) {
+            if (isOnlyLeavingElsewhere(culprit, resource, next)) continue;
+            var found = follow(culprit, chain, seen);
+            if (found.isPresent()) return found;
+        }
+        if (couldLeave) return own.of(resource).map(kind -> new Cause(kind, chain));
+        if (chain.size() > 1 && isDown(resource))
+            return Optional.of(new Cause(own.fallback(resource), chain));
+        if (chain.size() > 1 && !situation.of(resource).isActive() && !plan.probes(resource))
+            return Optional.of(new Cause(InterruptionCause.DEPENDENCY_STARTS, chain));
+        chain.removeLast();
+        return Optional.empty();
+    }
+
+    /// The shutdown of another node is no consent to taking away the instance that the resource uses.
+    private boolean isOnlyLeavingElsewhere(
+            Primitive instance, Primitive resource, List<Primitive> suspects) {
+        var here = situation.of(resource).active();
+        return situation.of(instance).active().stream()
+                        .anyMatch(node -> situation.of(node).shuttingDown() && !here.contains(node))
+                && suspects.stream()
+                        .anyMatch(it ->
+                                it != instance
+                                        && ServingInstances.interchangeableWith(instance)
+                                                .contains(it)
+                                        && isDown(it)
+                                        && !Collections.disjoint(situation.of(it).active(), here));
+    }
+
+    private boolean isDown(Primitive resource) {
+        return effects.interruption(resource).isPresent()
+                || (!situation.of(resource).isActive() && cantStart(resource));
+    }
+
+    private boolean cantStart(Primitive resource) {
+        return steps(resource).noneMatch(it -> it.is(Task.START) && plan.isRunnable(it));
+    }
+
+    // ---- From actions to primitives.
+
+    private List<Primitive> named(Primitive resource) {
+        var seen = new HashSet<PlannedAction>();
+        var culprits = steps(resource).flatMap(step -> plan.culprit(step).stream());
+        return culprits.flatMap(it -> behind(it, seen)).toList();
+    }
+
+    private Stream<Primitive> behind(PlannedAction action, Set<PlannedAction> seen) {
+        if (!seen.add(action)) return Stream.empty();
+        if (action.primitive().isPresent()) return action.primitive().stream();
+        return Stream.concat(
+                plan.culprit(action).stream().flatMap(it -> behind(it, seen)),
+                action.resource()
+                        .map(this::parts)
+                        .orElseGet(() -> inputs(action).flatMap(it -> behind(it, seen))));
+    }
+
+    private Stream<Primitive> impossible(
+            PlannedAction action, Primitive asking, Set<PlannedAction> seen) {
+        if (plan.isRunnable(action) || !seen.add(action)) return Stream.empty();
+        if (action.primitive().filter(it -> it != asking).isPresent())
+            return action.primitive().stream();
+        var whole = action.resource().filter(it -> !asking.lineage().contains(it)).stream();
+        return Stream.concat(
+                inputs(action).flatMap(it -> impossible(it, asking, seen)),
+                whole.flatMap(this::parts));
+    }
+
+    private Stream<PlannedAction> steps(Primitive resource) {
+        var tasks = List.of(Task.STOP, Task.START, Task.DEMOTE, Task.PROMOTE);
+        return plan.of(resource).stream().filter(it -> tasks.stream().anyMatch(it::is));
+    }
+
+    private Stream<Primitive> parts(Resource collective) {
+        return collective.primitives().stream()
+                .sorted(Comparator.comparing(it -> effects.interruption(it).isEmpty()));
+    }
+
+    private Stream<PlannedAction> inputs(PlannedAction action) {
+        return plan.inputs(action).stream()
+                .filter(it -> !it.isDisabled())
+                .map(PlannedInput::action);
+    }
+}

@@ -1,0 +1,97 @@
+package io.systole.scheduler.situation;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.migrationhistory.InconclusiveChange;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.MigrationStatus;
+import io.systole.scheduler.migrationhistory.ServiceHealth;
+import io.systole.scheduler.migrationhistory.UnfitHosts;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The current state of one resource according to its history.
+///
+/// A collective has the highest role of its children and all their nodes.
+///
+/// @param role           current role
+/// @param requestedRole  the role it must have if history or configuration limit it; UNKNOWN: no limit
+/// @param active         nodes where it is or may be active, in the order of reading
+/// @param knownOn        nodes where its state is known, so that no probe is needed
+/// @param managed        the cluster may act on it
+/// @param blocked        it has failed and can't be recovered: nothing may be done to it
+/// @param maintenance    unmanaged because of maintenance
+/// @param failed         a failure must be recovered
+/// @param stopToRecover  the recovery needs a stop
+/// @param startPending   a start is in progress
+/// @param failureIgnored a failure is ignored
+/// @param migratable     configuration and history allow live migration
+/// @param migrations     what follows from its live migrations
+/// @param unfit          the hosts that can't run it
+/// @param pending        an operation in progress (never a probe)
+/// @param historyId      the name of this instance in the histories, if it is different
+/// @param lock           shutdown lock
+public record ResourceActivity(
+        Role role,
+        Role requestedRole,
+        List<Node> active,
+        Set<Node> knownOn,
+        boolean managed,
+        boolean blocked,
+        boolean maintenance,
+        boolean failed,
+        boolean stopToRecover,
+        boolean startPending,
+        boolean failureIgnored,
+        boolean migratable,
+        MigrationStatus migrations,
+        UnfitHosts unfit,
+        Optional<Pending> pending,
+        Optional<String> historyId,
+        Optional<Lock> lock,
+        Change change,
+        ServiceHealth health) {
+
+    /// What has come of a change of its parameters.
+    ///
+    /// @param isKept   it kept running, and has not been started since
+    /// @param isMissed its host can't find it with the new ones
+    public record Change(boolean isKept, boolean isMissed, Optional<InconclusiveChange> doubt) {}
+
+    public record Pending(TaskName task, Node node) {}
+
+    /// @param since epoch seconds
+    public record Lock(Node node, long since) {}
+
+    /// How far its latest live migration has come.
+    public MigrationState migration() {
+        return migrations.state();
+    }
+
+    /// Whether it is unknown where it runs, so that nothing may be done to it.
+    public boolean isLocationUncertain() {
+        return migration().isInDoubt();
+    }
+
+    public Optional<MigrationState.AwaitingArrival> halfDone() {
+        return migration() instanceof MigrationState.AwaitingArrival it
+                ? Optional.of(it)
+                : Optional.empty();
+    }
+
+    /// The node on which it must be in this transition to avoid an interruption. Afterwards it may migrate on.
+    public Optional<Node> requiredNode() {
+        return migrations.decidesNode() ? migration().node() : Optional.empty();
+    }
+
+    public boolean monitorPending() {
+        return pending.filter(it -> it.task().equals(Task.MONITOR)).isPresent();
+    }
+
+    public boolean isActive() {
+        return !active.isEmpty();
+    }
+}

@@ -1,0 +1,210 @@
+package io.systole.scheduler.situation;
+
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.Commands;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.BlockedMigration;
+import io.systole.scheduler.migrationhistory.InconclusiveChange;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.RunningReport;
+import io.systole.scheduler.migrationhistory.StrayGuest;
+import io.systole.scheduler.migrationhistory.Transfer;
+import io.systole.scheduler.migrationhistory.UncertainVm;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// Describes the [UncertainVm] about a resource, with the way out.
+public final class UncertainVmFinder {
+    private final Situation situation;
+    private final Primitive resource;
+
+    private UncertainVmFinder(Situation situation, Primitive resource) {
+        this.situation = situation;
+        this.resource = resource;
+    }
+
+    public static Optional<UncertainVm> of(Situation situation, Primitive resource) {
+        var doubts = new UncertainVmFinder(situation, resource);
+        var activity = situation.of(resource);
+        return switch (activity.migration()) {
+            case MigrationState.Unseen it -> Optional.of(doubts.unseen(it));
+            case MigrationState.Stray _ -> stray(situation, resource).map(StrayGuest::doubt);
+            case MigrationState.StillCopying it ->
+                    Optional.of(doubts.stillCopying(it.source(), it.target()));
+            case MigrationState.PossiblyCopying it -> Optional.of(doubts.possiblyCopying(it));
+            case MigrationState.Uncertain _ -> doubts.orphaned();
+            default ->
+                    activity.change()
+                            .doubt()
+                            .flatMap(doubt ->
+                                    situation
+                                            .currentNode(resource)
+                                            .map(node -> doubts.changed(doubt, node)));
+        };
+    }
+
+    /// Under either policy. Empty if the histories explain what the hypervisors report, or a migration is being sorted out.
+    public static Optional<StrayGuest> stray(Situation situation, Primitive vm) {
+        List<RunningReport> reports = situation.runningReports(vm);
+        if (reports.isEmpty()) return Optional.empty();
+        var activity = situation.of(vm);
+        MigrationState state = activity.migration();
+        List<Node> hosts = reports.stream().map(RunningReport::host).toList();
+        boolean isHidden = reports.stream().anyMatch(it -> it.fact().isHidden());
+        boolean isExplained =
+                state.route().isPresent()
+                        || state.isInDoubt()
+                        || (!isHidden && activity.active().containsAll(hosts));
+        if (hosts.size() == 1 && isExplained && !(state instanceof MigrationState.Stray))
+            return Optional.empty();
+        // Nothing monitors a VM in maintenance mode, so it may have been migrated by hand.
+        Optional<NodeName> recorded =
+                situation
+                        .currentNode(vm)
+                        .filter(it -> hosts.size() == 1 && !hosts.contains(it))
+                        .filter(_ -> !activity.failed() && !activity.maintenance())
+                        .map(Node::name);
+        String stop =
+                Commands.of(
+                                vm.agent().type().equals("Xen")
+                                        ? "xl destroy {0}"
+                                        : "virsh destroy {0}")
+                        .with(reports.getFirst().fact().domain())
+                        .pacemaker();
+        return Optional.of(
+                new StrayGuest(
+                        vm.id(),
+                        hosts.stream().map(Node::name).toList(),
+                        recorded,
+                        isHidden,
+                        stop));
+    }
+
+    public static Optional<BlockedMigration> blockedMigration(
+            Situation situation, Primitive resource) {
+        if (!situation.of(resource).blocked()) return Optional.empty();
+        var failed =
+                situation.failedOperations().stream()
+                        .filter(it -> it.resource() == resource)
+                        .map(FailedOperation::entry)
+                        .toList();
+        if (!failed.stream().allMatch(it -> it.task().isMigration())) return Optional.empty();
+        return failed.stream()
+                .flatMap(entry ->
+                        entry
+                                .route()
+                                .map(it ->
+                                        entry.task().equals(Task.MIGRATE_TO)
+                                                ? new BlockedMigration(it.source(), it.target())
+                                                : new BlockedMigration(it.target(), it.source()))
+                                .stream())
+                .findFirst();
+    }
+
+    private UncertainVm unseen(MigrationState.Unseen state) {
+        Optional<String> cause =
+                situation.failedOperations().stream()
+                        .filter(it -> it.resource() == resource && it.node() == state.target())
+                        .map(FailedOperation::entry)
+                        .filter(it -> it.task().equals(Task.MIGRATE_FROM))
+                        .findFirst()
+                        .map(UncertainVmFinder::words);
+        String repair =
+                "restore what the agent lacks on %s (usually the domain XML)"
+                        .formatted(state.target());
+        return doubt(
+                state.target(),
+                state.describe(),
+                cause,
+                repair + ", then run `systole cleanup %s`".formatted(resource.baseId()),
+                repair,
+                false);
+    }
+
+    private static String words(HistoryEntry entry) {
+        return entry.attribute("exit-reason")
+                .filter(it -> !it.isBlank())
+                .orElseGet(() -> ExitCode.text(entry.exitCode()).toLowerCase(Locale.ROOT));
+    }
+
+    /// While the hosts are probed again, a migration that outlives its agent is still the same doubt.
+    private Optional<UncertainVm> orphaned() {
+        var inventory = situation.inventory();
+        return situation.failedOperations().stream()
+                .filter(it ->
+                        it.resource() == resource
+                                && it.entry().task().equals(Task.MIGRATE_TO)
+                                && it.entry().status() == ExecutionStatus.TIMED_OUT.code())
+                .filter(it ->
+                        Transfer.of(inventory.parameters(resource, Optional.of(it.node())))
+                                .outlivesAgent())
+                .flatMap(it ->
+                        it
+                                .entry()
+                                .route()
+                                .flatMap(route -> inventory.node(route.target().value()))
+                                .map(target -> stillCopying(it.node(), target))
+                                .stream())
+                .findFirst();
+    }
+
+    private UncertainVm stillCopying(Node source, Node target) {
+        String fact = MigrationState.StillCopying.describe(target);
+        String remedy =
+                "wait until it ends, or abort it with `virsh domjobabort DOMAIN` on %s"
+                        .formatted(source);
+        return doubt(source, fact, Optional.empty(), remedy, remedy, true);
+    }
+
+    private UncertainVm possiblyCopying(MigrationState.PossiblyCopying state) {
+        String remedy =
+                "wait for its probe on %s, which follows a running migration"
+                        .formatted(state.host());
+        return doubt(state.host(), state.describe(), Optional.empty(), remedy, remedy, true);
+    }
+
+    private UncertainVm changed(InconclusiveChange doubt, Node node) {
+        String repair = "correct the parameters or the file they name";
+        return doubt(
+                node,
+                doubt.rejection().isPresent()
+                        ? "it is left running, but its agent fails with its changed parameters"
+                        : "it was not found with its changed parameters, and has not been restarted yet",
+                doubt.rejection(),
+                repair + ", without a clean-up",
+                repair + "; then no clean-up is needed",
+                false);
+    }
+
+    private UncertainVm doubt(
+            Node node,
+            String fact,
+            Optional<String> cause,
+            String remedy,
+            String firstStep,
+            boolean endsByItself) {
+        Optional<String> masked =
+                cause.map(it -> Secrets.of(situation.inventory().cib().root()).maskedIn(it));
+        Optional<NodeName> source =
+                situation.of(resource).migration() instanceof MigrationState.Unseen it
+                        ? Optional.of(it.source().name())
+                        : Optional.empty();
+        return new UncertainVm(
+                resource.baseId(),
+                node.name(),
+                source,
+                fact,
+                masked,
+                remedy,
+                firstStep,
+                UncertainVm.CleanUp.ERASES_EVIDENCE,
+                endsByItself);
+    }
+}

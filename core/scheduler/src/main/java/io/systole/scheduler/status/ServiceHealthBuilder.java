@@ -1,0 +1,69 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ArrivalMonitor;
+import io.systole.scheduler.migrationhistory.ServiceHealth;
+import io.systole.scheduler.migrationhistory.ServiceWait;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Compares the note of a failed check with the histories, which have the results of `migration-check`.
+final class ServiceHealthBuilder {
+
+    private final Primitive resource;
+    private Optional<FailedCheck> recorded = Optional.empty();
+    private Optional<ServiceWait> serviceWait = Optional.empty();
+
+    /// When the latest start or passed check began, in epoch seconds.
+    private long lastGood = -1;
+
+    ServiceHealthBuilder(Primitive resource) {
+        this.resource = resource;
+    }
+
+    /// A failure counts only as the host's latest operation: a later probe may have replaced a start.
+    void read(NodeName host, List<HistoryEntry> entries, Element document) {
+        @Nullable HistoryEntry latest = null;
+        for (HistoryEntry entry : entries) {
+            if (entry.interval().isRecurring()) continue;
+            if (latest == null || entry.callId() > latest.callId()) latest = entry;
+            if (entry.task().equals(Task.START)
+                    || (entry.succeeded() && ArrivalMonitor.isResult(entry)))
+                lastGood = Math.max(lastGood, entry.lastChange());
+        }
+        if (latest == null || !ArrivalMonitor.isResult(latest)) return;
+        FailedCheck.of(resource.id(), host, latest, it -> Secrets.of(document).maskedIn(it))
+                .filter(it -> recorded.filter(other -> other.at().isAfter(it.at())).isEmpty())
+                .ifPresent(it -> recorded = Optional.of(it));
+    }
+
+    void await(ServiceWait wait) {
+        serviceWait = Optional.of(wait);
+    }
+
+    ServiceHealth build() {
+        Optional<FailedCheck> noted =
+                resource.meta(FailedCheck.ATTRIBUTE)
+                        .flatMap(it -> FailedCheck.parse(resource.id(), it));
+        if (noted.isEmpty() && recorded.isEmpty() && serviceWait.isEmpty())
+            return ServiceHealth.HEALTHY;
+        Optional<FailedCheck> failure =
+                recorded.filter(it -> noted.filter(note -> !note.at().isBefore(it.at())).isEmpty())
+                        .or(() -> noted)
+                        .filter(it ->
+                                resource.meta(ServiceHealth.CHECK).isPresent()
+                                        || it.at().getEpochSecond() >= lastGood);
+        // The instances of a clone share their meta-attributes.
+        return new ServiceHealth(
+                failure,
+                resource.id().equals(resource.baseId()) && !failure.equals(noted),
+                serviceWait);
+    }
+}

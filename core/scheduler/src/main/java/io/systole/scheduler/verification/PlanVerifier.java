@@ -1,0 +1,266 @@
+package io.systole.scheduler.verification;
+
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.verification.Requirements.Kind;
+import io.systole.scheduler.verification.Requirements.Requirement;
+import io.systole.scheduler.verification.ResourceCopies.Copy;
+import io.systole.transition.Step;
+import io.systole.transition.TransitionGraph;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks four promises, for every order in which the steps of a graph may run and every step that may fail:
+///
+/// 1. Nothing is stopped or demoted beneath a resource that keeps running and needs it.
+/// 2. Nothing starts or arrives before what it needs is ready.
+/// 3. Nothing is active twice.
+/// 4. No VM is started from an outdated definition.
+public final class PlanVerifier {
+    private final Situation situation;
+    private final Constraints constraints;
+    private final ResourceCopies copies;
+    private final StepOrder order;
+
+    /// The stops and demotions of failed resources.
+    private final List<Step> recoveries;
+
+    private final List<PlanViolation> breaches = new ArrayList<>();
+
+    private PlanVerifier(Situation situation, Constraints constraints, TransitionGraph graph) {
+        this.situation = situation;
+        this.constraints = constraints;
+        this.copies = new ResourceCopies(situation, graph);
+        this.order = new StepOrder(graph);
+        this.recoveries =
+                copies.all().stream()
+                        .filter(it -> situation.of(it.resource).failed())
+                        .flatMap(it -> it.down(false).or(() -> it.down(true)).stream())
+                        .toList();
+    }
+
+    public static List<PlanViolation> breaches(
+            Situation situation, Constraints constraints, TransitionGraph graph) {
+        if (!graph.hasWork()) return List.of();
+        var check = new PlanVerifier(situation, constraints, graph);
+        var requirements = new Requirements(situation.inventory(), constraints);
+        for (Copy copy : check.copies.all()) {
+            for (Requirement need : requirements.of(copy.resource)) {
+                var used =
+                        need.anyOf().stream().flatMap(id -> check.copies.of(id).stream()).toList();
+                check.keeps(copy, need, used);
+                check.startsWhenReady(copy, need, used);
+                check.arrivesWhenReady(copy, need, used);
+            }
+            check.isAlone(copy);
+            check.isCurrent(copy);
+        }
+        return List.copyOf(check.breaches);
+    }
+
+    private void keeps(Copy user, Requirement need, List<Copy> used) {
+        if (!user.isUp(need.whenPromoted()) || !mayGoOn(user)) return;
+        for (Copy copy : used) {
+            if (!copy.isUp(need.promoted())
+                    || hasNeverServed(copy, need.promoted() ? Task.PROMOTE : Task.START)) continue;
+            copy.down(need.promoted())
+                    .filter(step -> isMissed(copy, step, user, need, used))
+                    .filter(_ -> !mustStop(copy))
+                    .ifPresent(step ->
+                            breaches.add(
+                                    new PlanViolation.TakenAway(
+                                            step,
+                                            user.resource.baseId(),
+                                            user.node.name(),
+                                            need.constraint())));
+        }
+    }
+
+    /// After a failed start or promotion it counts as up only so that it gets stopped or demoted.
+    private boolean hasNeverServed(Copy copy, Task comingUp) {
+        if (!situation.of(copy.resource).failed()) return false;
+        return situation.histories(copy.resource).stream()
+                .filter(it -> it.node() == copy.node)
+                .flatMap(it -> it.entries().reversed().stream())
+                .filter(it -> !it.task().equals(Task.NOTIFY))
+                .findFirst()
+                .filter(it -> it.task().equals(comingUp) && it.hasFailed())
+                .isPresent();
+    }
+
+    /// Without quorum or its ticket it may be started elsewhere at any moment.
+    private boolean mustStop(Copy copy) {
+        boolean lacksQuorum =
+                !situation.quorate()
+                        && switch (situation.inventory().options().noQuorum()) {
+                            case STOP, DEMOTE, FENCE -> true;
+                            case FREEZE, IGNORE -> false;
+                        };
+        return lacksQuorum || constraints.lacksTicket(copy.resource);
+    }
+
+    private boolean mayGoOn(Copy user) {
+        var node = situation.of(user.node);
+
+        return node.isClean() || (node.online() && user.departure().isPresent());
+    }
+
+    private boolean isUntouchable(Copy user) {
+        var activity = situation.of(user.resource);
+        return !activity.managed() || activity.blocked();
+    }
+
+    private boolean isForRecovery(Step down) {
+        return recoveries.stream()
+                .anyMatch(it -> it.id() == down.id() || order.precedes(Optional.of(down), it));
+    }
+
+    /// A recovery and a shutdown can't wait forever: only for the users on their node that the cluster may stop.
+    private boolean isMissed(Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
+        Optional<Step> end = user.down(need.whenPromoted());
+        if (order.precedes(end, down)) return false;
+        boolean isBeneath = copy.node == user.node && !order.precedes(user.departure(), down);
+        boolean isForced =
+                isForRecovery(down)
+                        || (situation.of(copy.node).shuttingDown()
+                                && (!isBeneath || isUntouchable(user)));
+        if ((isForced || situation.of(user.node).shuttingDown()) && isUntouchable(user))
+            return false;
+        boolean isNeedless = end.isEmpty() && !isForced;
+        return switch (need.kind()) {
+            case TO_START -> false;
+            case TO_RUN ->
+                    isBeneath
+                            ? !areReady(beside(user, used), need, down)
+                            : isNeedless
+                                    && !usesOnlyLocalCopy(user, need, used)
+                                    && !areReady(used, need, down);
+            case ENOUGH -> isNeedless && !areReady(used, need, down);
+            case BESIDE ->
+                    isBeneath
+                            && isNeedless
+                            && copy.up(need.promoted()).isEmpty()
+                            && !areReady(beside(user, used), need, down);
+        };
+    }
+
+    private boolean usesOnlyLocalCopy(Copy user, Requirement need, List<Copy> used) {
+        return beside(user, used).stream().anyMatch(it -> it.isUp(need.promoted()))
+                && (user.departure().isEmpty() || arrivesBesideLastingCopy(user, need, used));
+    }
+
+    private boolean arrivesBesideLastingCopy(Copy user, Requirement need, List<Copy> used) {
+        return copies.of(Requirements.idOf(user.resource)).stream()
+                .filter(it -> it.resource == user.resource && it.arrival().isPresent())
+                .anyMatch(target ->
+                        beside(target, used).stream()
+                                .anyMatch(it ->
+                                        staysUp(it, need)
+                                                && order.precedes(
+                                                        it.up(need.promoted()),
+                                                        target.arrival().orElseThrow())));
+    }
+
+    /// Once it is up, after a restart if there is one.
+    private boolean staysUp(Copy copy, Requirement need) {
+        Optional<Step> down = copy.down(need.promoted());
+        return down.isEmpty()
+                || copy.up(need.promoted()).filter(up -> order.precedes(down, up)).isPresent();
+    }
+
+    private void startsWhenReady(Copy user, Requirement need, List<Copy> used) {
+        var start = user.up(need.whenPromoted());
+        // A start that is under way is only repeated.
+        boolean isUp = user.isUp(need.whenPromoted()) && user.down(need.whenPromoted()).isEmpty();
+        if (start.isEmpty() || isUp || need.kind() == Kind.BESIDE) return;
+        if (!areReady(used, need, start.get()) || comesLate(user, need, used, start.get()))
+            notReady(start.get(), user, need);
+    }
+
+    /// Partners that migrate to the same node stay up on the way, and may arrive in any order.
+    private void arrivesWhenReady(Copy user, Requirement need, List<Copy> used) {
+        if (user.arrival().isEmpty() || need.whenPromoted()) return;
+        Step step = user.arrival().get();
+        var there = beside(user, used);
+        boolean isMissing =
+                need.kind() == Kind.BESIDE
+                        ? !areReady(there, need, step)
+                                && there.stream().allMatch(it -> it.arrival().isEmpty())
+                        : comesLate(user, need, used, step);
+        if (isMissing) notReady(step, user, need);
+    }
+
+    /// Whether the copy on the user's node may be still starting.
+    private boolean comesLate(Copy user, Requirement need, List<Copy> used, Step step) {
+        return need.kind() == Kind.TO_RUN
+                && !areReady(beside(user, used), need, step)
+                && beside(user, used).stream()
+                        .map(it -> it.up(need.promoted()))
+                        .anyMatch(up -> up.isPresent() && !order.precedes(up, step));
+    }
+
+    private void notReady(Step step, Copy user, Requirement need) {
+        breaches.add(
+                new PlanViolation.NotReady(
+                        step,
+                        String.join(" or ", need.anyOf()),
+                        need.promoted(),
+                        user.node.name(),
+                        need.constraint()));
+    }
+
+    private static List<Copy> beside(Copy user, List<Copy> used) {
+        return used.stream().filter(it -> it.node == user.node).toList();
+    }
+
+    /// Whether enough copies are surely up while the step runs.
+    private boolean areReady(List<Copy> used, Requirement need, Step step) {
+        int ready = 0;
+        for (Copy copy : used) {
+            boolean lasts =
+                    need.kind() == Kind.TO_START
+                            || copy.down(need.promoted())
+                                    .map(down -> order.precedes(Optional.of(step), down))
+                                    .orElse(true);
+            if ((copy.isUp(need.promoted()) && lasts)
+                    || order.precedes(copy.up(need.promoted()), step)) ready++;
+            if (ready >= need.minimum()) return true;
+        }
+        return false;
+    }
+
+    private void isCurrent(Copy copy) {
+        boolean isUnderWay = copy.isUp(false) && copy.down(false).isEmpty();
+        if (!isUnderWay && situation.of(copy.resource).unfit().startBans().include(copy.node))
+            copy.up(false).ifPresent(it -> breaches.add(new PlanViolation.Outdated(it)));
+    }
+
+    /// Fence devices and connections do no harm twice, and anonymous instances are meant to run side by side.
+    private void isAlone(Copy copy) {
+        var resource = copy.resource;
+        var start = copy.up(false);
+        if (start.isEmpty()
+                || !resource.isUnique()
+                || resource.isFenceDevice()
+                || resource.isConnection()) return;
+        for (Copy other : copies.of(Requirements.idOf(resource))) {
+            if (other == copy || other.resource != resource) continue;
+            boolean comes = other.up(false).isPresent() || other.arrival().isPresent();
+            if (comes || (other.isUp(false) && !hasEnded(other, start.get())))
+                breaches.add(new PlanViolation.ActiveTwice(start.get(), other.node.name()));
+        }
+    }
+
+    /// Without fencing, or with `requires=quorum`, the administrator accepts that it may still run on a lost node.
+    private boolean hasEnded(Copy copy, Step step) {
+        if (order.precedes(copy.down(false), step)
+                || order.precedes(copies.fencing(copy.node), step)) return true;
+        var node = situation.of(copy.node);
+        boolean needsFencing =
+                situation.inventory().options().fencingEnabled()
+                        && copy.resource.options().requires().needsFencing();
+        return !node.isClean() && !(node.unclean() && needsFencing);
+    }
+}

@@ -1,0 +1,219 @@
+package io.systole.scheduler.verification;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.constraint.OnMove;
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.constraint.Ordering.Event;
+import io.systole.scheduler.constraint.Ordering.Force;
+import io.systole.scheduler.inventory.Bundle;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// What each primitive needs, by mandatory orderings and colocations and by its place in a group. All names are
+/// configured ids, without instance numbers.
+final class Requirements {
+    enum Kind {
+        /// Needed for the start only: a one-way ordering, or one with `on-move=keep`.
+        TO_START,
+        /// Needed all the time: the copy on the same node if there is one, otherwise any.
+        TO_RUN,
+        /// Needed all the time, on any nodes: `require-all=false`, `clone-min`.
+        ENOUGH,
+        /// Needed on the same node. Says nothing about the order of starts and stops.
+        BESIDE
+    }
+
+    /// @param anyOf        `minimum` copies of these resources are enough
+    /// @param promoted     they must be promoted
+    /// @param whenPromoted only a promoted user needs them
+    record Requirement(
+            String constraint,
+            Kind kind,
+            List<String> anyOf,
+            int minimum,
+            boolean promoted,
+            boolean whenPromoted) {
+        Requirement toStart() {
+            return new Requirement(
+                    constraint, Kind.TO_START, anyOf, minimum, promoted, whenPromoted);
+        }
+    }
+
+    private final Constraints constraints;
+    private final Map<String, Set<Requirement>> byUser = new HashMap<>();
+
+    /// Pairs of the later and the earlier resource of an ordering.
+    private final Set<List<Resource>> keptDuringMove = new HashSet<>();
+
+    /// By orderings of any kind.
+    private final Map<String, Set<String>> startsAfter = new HashMap<>();
+
+    Requirements(Inventory inventory, Constraints constraints) {
+        this.constraints = constraints;
+        constraints.orderings().forEach(this::read);
+        var colocations = new LinkedHashSet<Colocation>();
+        for (Resource resource : inventory.all()) {
+            if (resource instanceof Group group && group.isOrdered()) read(group);
+            colocations.addAll(constraints.thisWith(resource));
+        }
+        colocations.forEach(this::read);
+    }
+
+    Set<Requirement> of(Primitive user) {
+        return byUser.getOrDefault(idOf(user), Set.of());
+    }
+
+    /// The containers of a bundle stand for the bundle. No constraint is about a removed resource, even if a clone has
+    /// its name now.
+    static String idOf(Primitive resource) {
+        if (resource.isRemoved() && resource.parent().isEmpty()) return "removed " + resource.id();
+        return resource.parent().orElse(null) instanceof Bundle bundle
+                        && bundle.replicas().stream().anyMatch(it -> it.container() == resource)
+                ? bundle.baseId()
+                : resource.baseId();
+    }
+
+    private void read(Ordering ordering) {
+        switch (ordering) {
+            case Ordering.Pair(var id, var first, var then, var force) -> {
+                if (constraints.onMove(id, then.resource()) == OnMove.KEEP)
+                    keptDuringMove.add(List.of(then.resource(), first.resource()));
+                for (String member : members(first))
+                    order(
+                            force,
+                            new Requirement(
+                                    id,
+                                    Kind.TO_RUN,
+                                    List.of(member),
+                                    1,
+                                    promotes(first),
+                                    promotes(then)),
+                            then);
+            }
+            case Ordering.AtLeast(var id, _, var minimum, var firsts, var thens, var force) -> {
+                var anyOf =
+                        firsts.stream()
+                                .flatMap(it -> members(it).reversed().stream().limit(1))
+                                .distinct()
+                                .toList();
+                if (anyOf.isEmpty()) return;
+                for (Event then : thens)
+                    order(
+                            force,
+                            new Requirement(
+                                    id,
+                                    Kind.ENOUGH,
+                                    anyOf,
+                                    minimum,
+                                    promotes(firsts.getFirst()),
+                                    promotes(then)),
+                            then);
+            }
+        }
+    }
+
+    private void order(Force force, Requirement need, Event then) {
+        boolean lasts =
+                force == Force.MANDATORY
+                        && constraints.onMove(need.constraint, then.resource()) != OnMove.KEEP;
+        for (String user : members(then)) {
+            startsAfter.computeIfAbsent(user, _ -> new LinkedHashSet<>()).addAll(need.anyOf);
+            if (force == Force.MANDATORY || force == Force.ONE_WAY)
+                add(user, lasts ? need : need.toStart());
+        }
+    }
+
+    private void read(Group group) {
+        var members = members(group, false);
+        for (int i = 1; i < members.size(); i++) {
+            var before = List.of(members.get(i - 1));
+            startsAfter.computeIfAbsent(members.get(i), _ -> new LinkedHashSet<>()).addAll(before);
+            add(
+                    members.get(i),
+                    new Requirement(group.baseId(), Kind.TO_RUN, before, 1, false, false));
+        }
+    }
+
+    private void read(Colocation rule) {
+        if (!rule.explicit() || !rule.score().isInfinity() || !rule.attribute().equals("#uname"))
+            return;
+        if (rule.dependentRole() == Role.UNPROMOTED || rule.primaryRole() == Role.UNPROMOTED)
+            return;
+        boolean mayMove =
+                constraints.onMove(rule.id(), rule.dependent()) == OnMove.KEEP
+                        || keptDuringMove.contains(List.of(rule.dependent(), rule.primary()));
+        if (mayMove && !(rule.primary() instanceof Clone)) return;
+        boolean promoted = rule.primaryRole() == Role.PROMOTED;
+        boolean whenPromoted = rule.dependentRole() == Role.PROMOTED;
+        for (String user : members(rule.dependent(), whenPromoted))
+            for (String used : members(rule.primary(), promoted))
+                if (!startsLater(used, user))
+                    add(
+                            user,
+                            new Requirement(
+                                    rule.id(),
+                                    Kind.BESIDE,
+                                    List.of(used),
+                                    1,
+                                    promoted,
+                                    whenPromoted));
+    }
+
+    /// A resource can't need what is ordered to start after it.
+    private boolean startsLater(String resource, String than) {
+        var seen = new HashSet<String>();
+        var open = new ArrayDeque<>(List.of(resource));
+        while (!open.isEmpty())
+            for (String earlier : startsAfter.getOrDefault(open.poll(), Set.of()))
+                if (seen.add(earlier)) open.add(earlier);
+        return seen.contains(than);
+    }
+
+    private void add(String user, Requirement need) {
+        if (!need.anyOf.contains(user))
+            byUser.computeIfAbsent(user, _ -> new LinkedHashSet<>()).add(need);
+    }
+
+    private static boolean promotes(Event event) {
+        return event.task().equals(Task.PROMOTE);
+    }
+
+    private static List<String> members(Event event) {
+        boolean comesUp = promotes(event) || event.task().equals(Task.START);
+        return comesUp ? members(event.resource(), promotes(event)) : List.of();
+    }
+
+    private static List<String> members(Resource resource, boolean promoted) {
+        return switch (resource) {
+            case Primitive primitive ->
+                    promoted && !resource.top().options().promotable()
+                            ? List.of()
+                            : List.of(idOf(primitive));
+            case Group _ ->
+                    resource.children().stream()
+                            .flatMap(it -> members(it, promoted).stream())
+                            .toList();
+            case Clone _ ->
+                    resource.children().isEmpty()
+                            ? List.of()
+                            : members(resource.children().getFirst(), promoted);
+            case Bundle bundle ->
+                    promoted
+                            ? bundle.inner().map(it -> members(it, true)).orElse(List.of())
+                            : List.of(bundle.baseId());
+        };
+    }
+}

@@ -1,0 +1,151 @@
+package io.systole.scheduler.verification;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.situation.Situation;
+import io.systole.transition.Step;
+import io.systole.transition.TransitionGraph;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Where each resource is or comes to be, and what the graph does to it there.
+final class ResourceCopies {
+    /// A resource on one node. Instances of an anonymous clone differ only in their nodes.
+    static final class Copy {
+        final Primitive resource;
+        final Node node;
+
+        /// Before the transition. A resource that may be there counts as started.
+        private final Role role;
+
+        private final Map<TaskName, Step> steps = new HashMap<>(4);
+        private Optional<Step> arrival = Optional.empty();
+        private Optional<Step> departure = Optional.empty();
+
+        private Copy(Primitive resource, Node node, Role role) {
+            this.resource = resource;
+            this.node = node;
+            this.role = role;
+        }
+
+        boolean isUp(boolean promoted) {
+            return promoted ? role == Role.PROMOTED : role != Role.STOPPED;
+        }
+
+        /// Its start, or its promotion.
+        Optional<Step> up(boolean promoted) {
+            return Optional.ofNullable(steps.get(promoted ? Task.PROMOTE : Task.START));
+        }
+
+        /// Its stop, or the end of its promotion. The stop that cleans up after a migration ends nothing.
+        Optional<Step> down(boolean promoted) {
+            if (promoted && steps.containsKey(Task.DEMOTE))
+                return Optional.of(steps.get(Task.DEMOTE));
+            return Optional.ofNullable(steps.get(Task.STOP)).filter(_ -> departure.isEmpty());
+        }
+
+        /// The `migrate_to` during which it begins to run here.
+        Optional<Step> arrival() {
+            return arrival;
+        }
+
+        /// The `migrate_from` that confirms that it has left.
+        Optional<Step> departure() {
+            return departure;
+        }
+    }
+
+    private record Place(String name, Node node) {}
+
+    private final Map<String, Primitive> resources = new HashMap<>();
+    private final Map<String, Node> nodes = new HashMap<>();
+    private final Map<Place, Copy> copies = new LinkedHashMap<>();
+    private final Map<String, List<Copy>> byConfiguredId = new HashMap<>();
+    private final Map<String, Step> fencing = new HashMap<>();
+
+    ResourceCopies(Situation situation, TransitionGraph graph) {
+        for (Node node : situation.inventory().nodes()) nodes.put(node.name().value(), node);
+        for (Resource resource : situation.inventory().all()) {
+            if (!(resource instanceof Primitive primitive)) continue;
+            resources.putIfAbsent(name(primitive), primitive);
+            var activity = situation.of(primitive);
+            for (Node node : activity.active()) copy(primitive, node, activity.role());
+            for (Node node : activity.migration().possibleNodes())
+                copy(primitive, node, Role.STARTED);
+        }
+        graph.steps().forEach(this::add);
+    }
+
+    private void add(Step step) {
+        Optional<String> node = step.target().map(Step.Target::name);
+        switch (step.operation()) {
+            case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE ->
+                    copy(step, node).ifPresent(it -> it.steps.put(step.operation(), step));
+            case Task.MIGRATE_TO ->
+                    copy(step, step.meta("migrate_target"))
+                            .ifPresent(it -> it.arrival = Optional.of(step));
+            case Task.MIGRATE_FROM ->
+                    copy(step, step.meta("migrate_source"))
+                            .ifPresent(it -> it.departure = Optional.of(step));
+            default -> {
+                if (step.isFencing() && !step.isUnfencing())
+                    node.ifPresent(it -> fencing.put(it, step));
+            }
+        }
+    }
+
+    private Optional<Copy> copy(Step step, Optional<String> node) {
+        return resourceOf(step)
+                .flatMap(resource ->
+                        node.map(nodes::get).map(it -> copy(resource, it, Role.STOPPED)));
+    }
+
+    private Copy copy(Primitive resource, Node node, Role role) {
+        return copies.computeIfAbsent(
+                new Place(name(resource), node),
+                _ -> {
+                    var copy = new Copy(resource, node, role);
+                    byConfiguredId
+                            .computeIfAbsent(Requirements.idOf(resource), _ -> new ArrayList<>(2))
+                            .add(copy);
+                    return copy;
+                });
+    }
+
+    /// As the steps name it.
+    private static String name(Primitive resource) {
+        return resource.isUnique() ? resource.id() : resource.baseId();
+    }
+
+    /// Of an anonymous clone: the instance on the step's node, or else the first.
+    Optional<Primitive> resourceOf(Step step) {
+        return step.resource()
+                .flatMap(name ->
+                        step.target()
+                                .map(target -> nodes.get(target.name()))
+                                .map(node -> copies.get(new Place(name.id(), node)))
+                                .map(copy -> copy.resource)
+                                .or(() -> Optional.ofNullable(resources.get(name.id()))));
+    }
+
+    Collection<Copy> all() {
+        return copies.values();
+    }
+
+    List<Copy> of(String configuredId) {
+        return byConfiguredId.getOrDefault(configuredId, List.of());
+    }
+
+    Optional<Step> fencing(Node node) {
+        return Optional.ofNullable(fencing.get(node.name().value()));
+    }
+}

@@ -1,0 +1,53 @@
+package io.systole.scheduler.verification;
+
+import io.systole.transition.Step;
+import io.systole.transition.TransitionGraph;
+import io.systole.transition.TransitionGraph.Synapse;
+import io.systole.transition.TransitionRun;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// What a graph guarantees about the order of its steps, whichever of them fail.
+final class StepOrder {
+    private final Map<Integer, Synapse> synapses = new HashMap<>();
+    private final Map<Integer, BitSet> succeeded = new HashMap<>();
+
+    StepOrder(TransitionGraph graph) {
+        for (Synapse synapse : graph.synapses()) synapses.put(synapse.step().id(), synapse);
+    }
+
+    /// Whether there is such a step, and it has succeeded whenever the later one begins.
+    boolean precedes(Optional<Step> earlier, Step later) {
+        return earlier.isPresent()
+                && succeeded
+                        .computeIfAbsent(later.id(), this::succeededBefore)
+                        .get(earlier.get().id());
+    }
+
+    /// A failure aborts the transition. Only steps of highest priority begin after that, even if an input has failed.
+    private BitSet succeededBefore(int step) {
+        boolean isAbortable = isAbortable(synapses.get(step));
+        var found = new BitSet();
+        var seen = new BitSet();
+        var open = new ArrayDeque<>(List.of(step));
+        while (!open.isEmpty()) {
+            Synapse synapse = synapses.get(open.poll());
+            if (synapse == null) continue;
+            for (int input : synapse.inputs()) {
+                if (isAbortable || isAbortable(synapse)) found.set(input);
+                if (!seen.get(input)) open.add(input);
+                seen.set(input);
+            }
+        }
+        return found;
+    }
+
+    private static boolean isAbortable(@Nullable Synapse synapse) {
+        return synapse != null && synapse.priority() < TransitionRun.HIGHEST_PRIORITY;
+    }
+}

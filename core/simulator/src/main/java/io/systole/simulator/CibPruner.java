@@ -1,0 +1,103 @@
+package io.systole.simulator;
+
+import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Removes the histories of resources from nodes on which they do not run.
+///
+/// Every node probes each resource once. In a large cluster, the results are nine tenths of the document, but
+/// they don't change what an event interrupts. Without them the nodes would be probed again, so probes are
+/// disabled.
+public final class CibPruner {
+    private CibPruner() {}
+
+    public static Cib of(Cib cib) {
+        var removable = removable(cib.root());
+        var root =
+                cib.root()
+                        .changingChild("status", status -> status(status, removable))
+                        .changingChild(
+                                "configuration",
+                                configuration ->
+                                        configuration.changingChild(
+                                                "crm_config", CibPruner::withoutProbes));
+        return CibReader.understand(root, cib.pacemaker());
+    }
+
+    /// Ids of resources that are not cloned and have not migrated on any node.
+    private static Set<String> removable(Element root) {
+        var removable = new HashSet<String>();
+        root.child("configuration")
+                .flatMap(configuration -> configuration.child("resources"))
+                .ifPresent(resources -> {
+                    for (Element element : resources.children()) {
+                        if (element.is("primitive")) removable.add(element.id());
+                        if (element.is("group"))
+                            for (Element member : element.children()) removable.add(member.id());
+                    }
+                });
+        root.child("status")
+                .ifPresent(status ->
+                        status.visit(element -> {
+                            if (element.is("lrm_resource")
+                                    && element.children().stream()
+                                            .anyMatch(entry ->
+                                                    entry.attribute("operation", "")
+                                                            .startsWith("migrate")))
+                                removable.remove(element.id());
+                        }));
+        return removable;
+    }
+
+    private static Element withoutProbes(Element properties) {
+        var sets =
+                properties.children().stream()
+                        .map(set ->
+                                set.withChildren(
+                                        set.children().stream()
+                                                .filter(pair ->
+                                                        !pair.attribute("name", "")
+                                                                .equals("enable-startup-probes"))
+                                                .toList()))
+                        .toList();
+        return properties
+                .withChildren(sets)
+                .adding(
+                        Element.of("cluster_property_set", "id", "audit")
+                                .adding(
+                                        Element.of(
+                                                "nvpair",
+                                                "id",
+                                                "audit-enable-startup-probes",
+                                                "name",
+                                                "enable-startup-probes",
+                                                "value",
+                                                "false")));
+    }
+
+    private static Element status(Element element, Set<String> removable) {
+        if (element.is("lrm_resources"))
+            return element.withChildren(
+                    element.children().stream()
+                            .filter(history ->
+                                    !(removable.contains(history.id()) && isAbsent(history)))
+                            .toList());
+        if (element.is("status") || element.is("node_state") || element.is("lrm"))
+            return element.withChildren(
+                    element.children().stream().map(child -> status(child, removable)).toList());
+        return element;
+    }
+
+    private static boolean isAbsent(Element history) {
+        List<Element> entries = history.children();
+        return entries.size() == 1
+                && entries.getFirst().attribute("operation", "").equals("monitor")
+                && entries.getFirst().attribute("interval", "0").equals("0")
+                && entries.getFirst().attribute("op-status", "").equals("0")
+                && entries.getFirst().attribute("rc-code", "").equals("7");
+    }
+}

@@ -1,0 +1,138 @@
+package io.systole.simulator;
+
+import io.systole.cib.Cib;
+import io.systole.cib.config.RemoteNodes;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.model.NodeName;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// The document that a simulation changes.
+///
+/// Missing attributes and sections are added where Pacemaker puts them.
+final class SimulatedCib {
+    private static final String ORIGIN = "crm_simulate";
+
+    private final Element original;
+    private final MutableElement root;
+    private final Map<String, NodeRecord> nodes = new HashMap<>();
+    private boolean adoptsNodes;
+
+    SimulatedCib(Element root) {
+        this.original = root;
+        this.root = new MutableElement(root);
+    }
+
+    /// The document with all changes so far.
+    ///
+    /// @param source the CIB that it was made from
+    Cib read(Cib source) {
+        return CibReader.understand(freeze(), source);
+    }
+
+    Element freeze() {
+        return root.freeze();
+    }
+
+    /// From now on, every node that is changed gets an entry in the configuration, if it has none.
+    void adoptNodes() {
+        adoptsNodes = true;
+    }
+
+    void setQuorum(String value) {
+        root.set("have-quorum", value);
+    }
+
+    void setOption(String name, String value) {
+        var section = root.obtain("configuration").obtain("crm_config");
+        for (MutableElement set : section.children()) {
+            var pair = set.find("nvpair", "name", name);
+            if (pair.isPresent()) {
+                pair.get().set("value", value);
+                return;
+            }
+        }
+        var set = section.obtain("cluster_property_set", "cib-bootstrap-options");
+        set.add(Element.pair("cib-bootstrap-options-" + name, name, value));
+    }
+
+    void setTicket(String ticket, String attribute, String value) {
+        root.obtain("status")
+                .obtain("tickets")
+                .obtain("ticket_state", ticket)
+                .set(attribute, value);
+    }
+
+    void setNodeAttribute(String node, String name, String value) {
+        var entry = nodeEntry(node);
+        String id = entry.attribute("id").orElse(node);
+        var set =
+                entry.find("instance_attributes")
+                        .orElseGet(() ->
+                                entry.add(Element.of("instance_attributes", "id", "nodes-" + id)));
+        var pair = set.find("nvpair", "name", name);
+        if (pair.isPresent()) pair.get().set("value", value);
+        else set.add(Element.pair("nodes-" + id + "-" + name, name, value));
+    }
+
+    /// Like `crm_resource --move`.
+    void prefer(String resource, String node) {
+        root.obtain("configuration")
+                .obtain("constraints")
+                .obtain("rsc_location", "cli-prefer-" + resource)
+                .set("rsc", resource)
+                .set("role", "Started")
+                .set("node", node)
+                .set("score", "INFINITY");
+    }
+
+    /// A node that goes offline loses its histories and transient attributes.
+    NodeRecord setOnline(String name, boolean isOnline) {
+        var node = node(name, Optional.empty());
+        if (!isOnline) node.forget();
+        return node.setOnline(isOnline).setExpected(isOnline).set("crm-debug-origin", ORIGIN);
+    }
+
+    /// The node's record, which is added if there is none.
+    NodeRecord node(String name, Optional<String> id) {
+        return nodes.computeIfAbsent(name, _ -> findOrMake(name, id));
+    }
+
+    private NodeRecord findOrMake(String name, Optional<String> givenId) {
+        if (adoptsNodes && configured(name).isEmpty()) {
+            root.obtain("configuration")
+                    .obtain("nodes")
+                    .add(Element.of("node", "id", name, "uname", name));
+        }
+        var status = root.obtain("status");
+        var byName = status.find("node_state", "uname", name);
+        if (byName.isPresent()) return new NodeRecord(name, byName.get());
+        String id =
+                givenId.or(() -> configured(name).flatMap(node -> node.attribute("id")))
+                        .orElse(name);
+        var byId = status.find("node_state", "id", id);
+        if (byId.isPresent()) return new NodeRecord(name, byId.get().set("uname", name));
+        return new NodeRecord(name, status.add(Element.of("node_state", "id", id, "uname", name)));
+    }
+
+    private Optional<MutableElement> configured(String node) {
+        return root.find("configuration")
+                .flatMap(configuration -> configuration.find("nodes"))
+                .flatMap(nodes -> nodes.find("node", "uname", node));
+    }
+
+    private MutableElement nodeEntry(String name) {
+        Element node = Element.of("node", "id", name, "uname", name);
+        return configured(name)
+                .orElseGet(() ->
+                        root.obtain("configuration")
+                                .obtain("nodes")
+                                .add(isRemote(name) ? node.with("type", "remote") : node));
+    }
+
+    boolean isRemote(String node) {
+        return RemoteNodes.in(original).contains(new NodeName(node));
+    }
+}

@@ -1,0 +1,53 @@
+package io.systole.simulator.audit;
+
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.outage.HeldResource;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.TransitionForecast;
+import io.systole.simulator.remedy.Goal;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What one event would interrupt under one policy.
+///
+/// @param outages     all interruptions, except for those that happen without the event too
+/// @param surprises   those that an administrator would not expect: on other hosts, of resources that can migrate live, or permanent ones
+/// @param stays       resources that would stay on a host that is drained
+/// @param unpromoted  promotable resources that would be left without a promoted instance
+public record EventImpact(
+        NodeName host,
+        HostScenario event,
+        Policy policy,
+        List<Outage> outages,
+        List<Outage> surprises,
+        List<HeldResource> stays,
+        List<Unpromoted> unpromoted) {
+    public record Unpromoted(String resource, String because) {
+        /// A promotion may come only in a later transition.
+        static List<Unpromoted> among(List<String> promoted, TransitionForecast forecast) {
+            if (promoted.isEmpty()) return List.of();
+            Explanation plan = forecast.first().explanation();
+            var lost = new ArrayList<>(promoted);
+            lost.removeAll(plan.promoted());
+            if (!lost.isEmpty()) lost.removeAll(forecast.last().explanation().promoted());
+            return lost.stream()
+                    .map(it ->
+                            new Unpromoted(it, Cause.inBrief(new Goal.Promoted(it).causes(plan))))
+                    .toList();
+        }
+    }
+
+    public EventImpact {
+        outages = List.copyOf(outages);
+        surprises = List.copyOf(surprises);
+        stays = List.copyOf(stays);
+        unpromoted = List.copyOf(unpromoted);
+    }
+
+    EventImpact under(Policy other) {
+        return new EventImpact(host, event, other, outages, surprises, stays, unpromoted);
+    }
+}

@@ -1,0 +1,193 @@
+package io.systole.simulator.audit;
+
+import io.systole.cib.Cib;
+import io.systole.model.InstanceName;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.observe.NodeStatus;
+import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.outage.HeldResource;
+import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.CibPruner;
+import io.systole.simulator.Simulation;
+import io.systole.simulator.TransitionForecast;
+import io.systole.simulator.audit.LossSimulation.Reach;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/// Simulates events on one document, as `simulate` does.
+final class EventSimulator {
+    private final Cib cib;
+    private final Instant present;
+
+    /// What happens without an event. Resources that are interrupted even then don't count.
+    private final Map<Policy, Baseline> anyway = new HashMap<>();
+
+    private record Baseline(Observation state, List<Outcome> outcomes, List<String> promoted) {
+        /// Those that the event on this host causes.
+        List<Outage> additional(List<Outage> outages, NodeName host) {
+            var known =
+                    outcomes.stream()
+                            .filter(it ->
+                                    it.disturbed()
+                                            && !(it.healthy() && it.before().equals(List.of(host))))
+                            .map(Outcome::resource)
+                            .collect(Collectors.toSet());
+            return outages.stream().filter(it -> !known.contains(it.resource())).toList();
+        }
+    }
+
+    EventSimulator(Cib cib, Instant present) {
+        this.cib = CibPruner.of(cib);
+        this.present = present;
+        for (Policy policy : Policy.values()) {
+            Explanation plan =
+                    Simulation.schedule(this.cib, List.of(), policy, present).explanation();
+            anyway.put(policy, new Baseline(plan.observation(), plan.outcomes(), plan.promoted()));
+        }
+    }
+
+    private Baseline anyway(Policy policy) {
+        return Objects.requireNonNull(anyway.get(policy));
+    }
+
+    /// In maintenance mode, without quorum or without a fence device, each trial would only show that again.
+    boolean canRecover(Policy policy) {
+        Observation state = anyway(policy).state();
+        return !state.isInMaintenanceMode()
+                && (cib.hasQuorum()
+                        || state.option("no-quorum-policy")
+                                .filter("ignore"::equalsIgnoreCase)
+                                .isPresent())
+                && (!state.isFencingEnabled() || state.configured().hasFenceDevice());
+    }
+
+    /// The plan without an event.
+    Schedule present(Policy policy) {
+        return Simulation.schedule(cib, List.of(), policy, present);
+    }
+
+    /// What should run, and has no copy that runs both now and after the plan that is due.
+    List<String> down(Policy policy) {
+        Observation state = anyway(policy).state();
+        var up =
+                anyway(policy).outcomes().stream()
+                        .filter(it -> it.healthy() && !it.before().isEmpty())
+                        .map(it -> InstanceName.base(it.name()))
+                        .collect(Collectors.toSet());
+        return state.primitives().stream()
+                .filter(it -> !it.disabled())
+                .map(PrimitiveState::id)
+                .distinct()
+                .filter(it -> !up.contains(it) && !cib.resources().isFenceDevice(it))
+                .toList();
+    }
+
+    /// The cluster nodes and remote nodes that are in service, or the others.
+    List<NodeName> hosts(Policy policy, boolean inService) {
+        return anyway(policy).state().status().nodes().stream()
+                .filter(node -> node.kind() != NodeStatus.Kind.GUEST)
+                .filter(node -> inService == (node.state() == NodeStatus.State.ONLINE))
+                .map(NodeStatus::name)
+                .toList();
+    }
+
+    Schedule schedule(NodeName host, HostScenario event, Policy policy) {
+        return event == HostScenario.RETURNED
+                ? returnAfter(schedule(host, HostScenario.DRAINED, policy), host)
+                : Simulation.schedule(cib, List.of(event.to(host)), policy, present);
+    }
+
+    private Schedule returnAfter(Schedule drain, NodeName host) {
+        return Simulation.schedule(
+                Switchovers.after(drain),
+                List.of(HostScenario.RETURNED.to(host)),
+                drain.input().policy(),
+                present);
+    }
+
+    /// Each event. The drain is planned only once.
+    List<EventImpact> playAll(NodeName host, Policy policy) {
+        EventImpact loss = play(host, HostScenario.LOST, policy);
+        Schedule drain = schedule(host, HostScenario.DRAINED, policy);
+        return List.of(
+                trial(host, HostScenario.DRAINED, drain),
+                loss,
+                trial(host, HostScenario.RETURNED, returnAfter(drain, host)));
+    }
+
+    EventImpact play(NodeName host, HostScenario event, Policy policy) {
+        return trial(host, event, schedule(host, event, policy));
+    }
+
+    private EventImpact trial(NodeName host, HostScenario event, Schedule plan) {
+        Baseline before = anyway(plan.input().policy());
+        return switch (event) {
+            case DRAINED -> {
+                ImpactReport impact = plan.impact();
+                yield trial(
+                        host,
+                        event,
+                        plan,
+                        before.additional(impact.outages(), host),
+                        remaining(plan, impact, host),
+                        EventImpact.Unpromoted.among(
+                                before.promoted(), new TransitionForecast(plan)));
+            }
+            case LOST -> {
+                var loss =
+                        LossSimulation.of(
+                                host, plan, before.state(), before.promoted(), Reach.UNTIL_AT_REST);
+                yield trial(
+                        host,
+                        event,
+                        plan,
+                        before.additional(loss.outages(), host),
+                        List.of(),
+                        loss.unpromoted());
+            }
+            case RETURNED ->
+                    trial(host, event, plan, plan.impact().outages(), List.of(), List.of());
+        };
+    }
+
+    private static EventImpact trial(
+            NodeName host,
+            HostScenario event,
+            Schedule plan,
+            List<Outage> outages,
+            List<HeldResource> stays,
+            List<EventImpact.Unpromoted> unpromoted) {
+        List<Outage> surprises =
+                new UnexpectedOutages(host, event, plan.explanation()).among(outages);
+        return new EventImpact(
+                host, event, plan.input().policy(), outages, surprises, stays, unpromoted);
+    }
+
+    /// What is held there, and what is blocked or unmanaged.
+    private static List<HeldResource> remaining(
+            Schedule schedule, ImpactReport impact, NodeName host) {
+        var stays = new LinkedHashMap<String, HeldResource>();
+        for (HeldResource stay : impact.stays())
+            if (stay.node().equals(host)) stays.put(stay.resource(), stay);
+        for (Outcome it : schedule.explanation().outcomes())
+            if (it.after().contains(host) && !stays.containsKey(it.resource()))
+                for (Why why : schedule.explanation().why(it.resource()))
+                    stays.put(
+                            it.resource(),
+                            new HeldResource(it.resource(), host, Cause.inBrief(why.causes())));
+        return List.copyOf(stays.values());
+    }
+}

@@ -1,0 +1,162 @@
+package io.systole.simulator.audit;
+
+import io.systole.model.InstanceName;
+import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.outage.InterruptionCause;
+import io.systole.scheduler.outage.Justification;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.TransitionForecast;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What the scheduler makes of the loss of a host. `status`, `doctor`, `balance` and `audit` all ask this.
+///
+/// @param outages    what is interrupted, each with the node on which it runs in the end
+/// @param unpromoted what is left without a promoted instance
+public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> unpromoted) {
+
+    /// How far the interruptions are followed. Each further transition costs another plan.
+    public enum Reach {
+        FIRST_TRANSITION,
+        UNTIL_AT_REST
+    }
+
+    /// @param plan     the first one after the loss
+    /// @param before   the state before the loss
+    /// @param promoted the resources that would have a promoted instance without the loss
+    public static LossSimulation of(
+            NodeName host, Schedule plan, Observation before, List<String> promoted, Reach reach) {
+        var forecast = new TransitionForecast(plan);
+        Map<String, Outage> outages = firstOutages(host, plan, before);
+        // What the first transition leaves down may come up in a later one. And what uses an
+        // instance on another host is stopped only after that host has been fenced.
+        if (reach == Reach.UNTIL_AT_REST
+                && (outages.values().stream().anyMatch(it -> staysDown(it, host))
+                        || !promoted.isEmpty()
+                        || hasUnevenClones(before))) follow(host, forecast, outages);
+        return new LossSimulation(
+                List.copyOf(outages.values()), EventImpact.Unpromoted.among(promoted, forecast));
+    }
+
+    /// The impact of the first plan after hosts were lost, with all that ran on them. Each command counts these outages.
+    public static ImpactReport impact(Schedule plan, Observation before) {
+        ImpactReport impact = plan.impact();
+        var all = new LinkedHashSet<>(impact.impacts());
+        for (NodeName host : before.nodes())
+            if (plan.explanation().isLost(host))
+                all.addAll(firstOutages(host, plan, before).values());
+        return new ImpactReport(List.copyOf(all), impact.stays(), impact.doubts());
+    }
+
+    private static Map<String, Outage> firstOutages(
+            NodeName host, Schedule plan, Observation before) {
+        var outages = new LinkedHashMap<String, Outage>();
+        ImpactReport impact = plan.impact();
+        for (Outage it : impact.outages()) outages.put(it.resource(), it);
+        var others = new HashSet<>(before.runningOn(host));
+        others.removeAll(outages.keySet());
+        impact.live().forEach(move -> others.remove(move.resource()));
+        others.removeIf(plan.input().cib().resources()::isFenceDevice);
+        if (!others.isEmpty())
+            for (Outcome it : plan.explanation().outcomes())
+                if (others.contains(it.name()))
+                    for (Why why : plan.explanation().why(it.resource()))
+                        outages.put(it.resource(), unplanned(why, host, before.isFencingEnabled()));
+        return outages;
+    }
+
+    /// What ran on the host, and no step interrupts. Without fencing the plan takes it for stopped, and may start it. With fencing it
+    /// is blocked or in doubt, and only a later plan can show that it runs.
+    private static Outage unplanned(Why why, NodeName host, boolean isFenced) {
+        Outcome it = why.outcome();
+        String because = Cause.inBrief(why.causes());
+        return new Outage(
+                it.resource(),
+                it.canMigrate(),
+                host,
+                it.after().stream().findFirst().filter(_ -> it.healthy() && !isFenced),
+                new Outage.Root(it.resource(), because),
+                InterruptionCause.HOST_LOST,
+                Justification.FORCED,
+                because,
+                List.of(),
+                Optional.empty());
+    }
+
+    /// Instances of clones and the connection to a remote node are lost with their host anyway.
+    private static boolean staysDown(Outage outage, NodeName host) {
+        return outage.to().isEmpty()
+                && !isInstance(outage.resource())
+                && !host.isSame(outage.resource());
+    }
+
+    /// Whether some node lacks an instance that another one has.
+    private static boolean hasUnevenClones(Observation cluster) {
+        return cluster.nodes().stream().map(it -> clonesOn(it, cluster)).distinct().count() > 1;
+    }
+
+    private static Set<String> clonesOn(NodeName node, Observation cluster) {
+        return cluster.runningOn(node).stream()
+                .filter(LossSimulation::isInstance)
+                .map(InstanceName::base)
+                .collect(Collectors.toSet());
+    }
+
+    /// Corrects where each resource ends, and adds those that stop later for good. Leaves instances as they are, because their
+    /// numbers change from plan to plan.
+    private static void follow(
+            NodeName host, TransitionForecast forecast, Map<String, Outage> outages) {
+        var later = new HashMap<String, Outage>();
+        forecast.plans()
+                .skip(1)
+                .forEach(plan ->
+                        plan.impact().outages().forEach(it -> later.put(it.resource(), it)));
+        Schedule last = forecast.last();
+        for (PrimitiveState end : last.explanation().observation().primitives()) {
+            // In a simulation a remote node is back as soon as it has been fenced.
+            if (host.isSame(end.id()) || end.nodes().contains(host)) continue;
+            Optional<NodeName> node = end.nodes().stream().findFirst();
+            // It has not been recovered if the cluster may not act on it, or does not come to rest.
+            if (node.isPresent() && (!end.managed() || last.graph().hasWork())) continue;
+            if (node.isEmpty() && later.containsKey(end.id()))
+                outages.putIfAbsent(end.id(), later.get(end.id()));
+            outages.computeIfPresent(end.id(), (_, outage) -> outage.endingOn(node));
+        }
+    }
+
+    private static boolean isInstance(String resource) {
+        return !InstanceName.base(resource).equals(resource);
+    }
+
+    /// The resources that give way to a higher priority, and what stops with them.
+    public List<String> displaced() {
+        var roots =
+                outages.stream()
+                        .filter(it -> it.kind() == InterruptionCause.DISPLACED)
+                        .map(Outage::resource)
+                        .toList();
+        return outages.stream()
+                .filter(it -> roots.contains(it.root().resource()))
+                .map(Outage::resource)
+                .toList();
+    }
+
+    /// The resources that do not run again.
+    public List<String> down() {
+        return outages.stream().filter(it -> it.to().isEmpty()).map(Outage::resource).toList();
+    }
+}

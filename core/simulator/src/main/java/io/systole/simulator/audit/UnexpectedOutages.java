@@ -1,0 +1,46 @@
+package io.systole.simulator.audit;
+
+import io.systole.model.NodeName;
+import io.systole.scheduler.explain.ConstraintEffects;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.Collection;
+import java.util.List;
+
+/// Separates the outages of an event that an administrator would not expect from those that belong to it.
+record UnexpectedOutages(NodeName host, HostScenario event, Explanation plan) {
+    List<Outage> among(Collection<Outage> outages) {
+        var candidates = outages.stream().filter(this::isSurprise).toList();
+        if (candidates.isEmpty()) return candidates;
+        // What returns to a partner that it had to run without does as it was configured to.
+        var rejoining =
+                plan.constraintEffects().colocations().stream()
+                        .filter(it ->
+                                it.before() == ConstraintEffects.State.BROKEN
+                                        && it.after() == ConstraintEffects.State.MET)
+                        .flatMap(it -> it.resources().stream())
+                        .toList();
+        return candidates.stream()
+                .filter(it -> it.to().isEmpty() || !rejoining.contains(it.root().resource()))
+                .toList();
+    }
+
+    private boolean isSurprise(Outage outage) {
+        if (host.isSame(outage.resource())) return false; // The connection to the remote node.
+        if (!plan.host(outage.from()).equals(host)) return true;
+        // The other instances or replicas keep running.
+        if (outage.to().isEmpty())
+            return !outage.resource().contains(":") && !plan.isSpareReplica(outage.resource());
+        return switch (event) {
+            case DRAINED ->
+                    outage.canMigrate() && outage.from().equals(host) && !isGuestConnection(outage);
+            case LOST -> false;
+            case RETURNED -> true;
+        };
+    }
+
+    private boolean isGuestConnection(Outage outage) {
+        var node = new NodeName(outage.resource());
+        return !plan.host(node).equals(node);
+    }
+}

@@ -1,0 +1,19 @@
+package io.systole.simulator.remedy;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// An answer, and what would change it.
+///
+/// @param outlook what happens when a maintenance ends, or what to do if a host does not return, as sentences
+public record AdvisedAnswer<T>(T answer, Optional<Fix> fix, Optional<String> outlook) {
+    public AdvisedAnswer(T answer, Optional<Fix> fix) {
+        this(answer, fix, Optional.empty());
+    }
+
+    /// The fix, then the outlook.
+    public List<String> sentences() {
+        return Stream.concat(fix.map(Fix::advice).stream(), outlook.stream()).toList();
+    }
+}

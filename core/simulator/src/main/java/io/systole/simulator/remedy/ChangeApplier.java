@@ -1,0 +1,272 @@
+package io.systole.simulator.remedy;
+
+import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.TransitionKey;
+import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.model.Score;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/// Applies a [Change] to a document, as its commands would.
+final class ChangeApplier {
+    private ChangeApplier() {}
+
+    static Element of(Element root, Change change) {
+        return switch (change) {
+            case Change.Meta(var resource, var name, var value) ->
+                    within(
+                            root,
+                            "resources",
+                            it -> it.id().equals(resource),
+                            it -> pair(it, "meta_attributes", name, value));
+            case Change.Parameter(var resource, var name, var value) ->
+                    within(
+                            root,
+                            "resources",
+                            it -> it.id().equals(resource),
+                            it -> pair(it, "instance_attributes", name, value));
+            case Change.Timeout(var resource, var task, var id, var timeout) -> {
+                var made = Element.of("op", "id", id, "name", task.toString(), "interval", "0");
+                UnaryOperator<Element> set =
+                        all -> TreeEdit.childWithId(all, made, op -> op.with("timeout", timeout));
+                yield within(
+                        root,
+                        "resources",
+                        it -> it.id().equals(resource),
+                        it -> it.changingChild("operations", set));
+            }
+            case Change.WithoutOption(var name) ->
+                    within(
+                            root,
+                            "crm_config",
+                            it -> it.is("cluster_property_set"),
+                            it -> TreeEdit.withoutPair(it, name));
+            case Change.ResourceDefault(var name, var value) ->
+                    section(root, "rsc_defaults", it -> pair(it, "meta_attributes", name, value));
+            case Change.Option(var name, var value) ->
+                    section(
+                            root,
+                            "crm_config",
+                            it -> pair(it, "cluster_property_set", name, value));
+            case Change.WithoutConstraint(var id) ->
+                    section(
+                            root,
+                            "constraints",
+                            all -> TreeEdit.without(all, it -> it.id().equals(id)));
+            case Change.FiniteScore(var id, var score) ->
+                    within(
+                            root,
+                            "constraints",
+                            it -> it.id().equals(id),
+                            it -> it.with("score", score.toString()));
+            case Change.OptionalOrder(var id) ->
+                    within(
+                            root,
+                            "constraints",
+                            it -> it.id().equals(id),
+                            it -> it.with("kind", "Optional"));
+            case Change.PromotedRole(var id) ->
+                    within(
+                            root,
+                            "constraints",
+                            it -> it.id().equals(id),
+                            it -> it.with("with-rsc-role", Role.PROMOTED.toString()));
+            case Change.AmpleCapacity(var nodes, var names) -> {
+                Element changed = root;
+                for (NodeName node : nodes)
+                    for (String name : names)
+                        changed = of(changed, new Change.Capacity(node, name, Integer.MAX_VALUE));
+                yield changed;
+            }
+            case Change.Location it ->
+                    section(
+                            root,
+                            "constraints",
+                            all -> TreeEdit.childWithId(all, location(it), _ -> location(it)));
+            case Change.Move move -> moved(root, move);
+            case Change.CleanUp(var resource, var nodes) -> {
+                Element changed = root;
+                for (NodeName node : nodes)
+                    changed =
+                            state(
+                                    within(
+                                            changed,
+                                            "nodes",
+                                            isNode(node),
+                                            it -> cleaned(it, resource)),
+                                    node,
+                                    it -> cleaned(it, resource));
+                yield changed;
+            }
+            case Change.Attribute(var node, var name, var value) ->
+                    attribute(root, node, name, value);
+            case Change.Capacity(var node, var name, var amount) ->
+                    within(
+                            root,
+                            "nodes",
+                            isNode(node),
+                            it -> pair(it, "utilization", name, Long.toString(amount)));
+            case Change.FenceDevice() ->
+                    section(
+                            root,
+                            "resources",
+                            it ->
+                                    it.adding(
+                                            Element.of(
+                                                    "primitive",
+                                                    "id",
+                                                    Change.FenceDevice.ID,
+                                                    "class",
+                                                    "stonith",
+                                                    "type",
+                                                    "fence_ipmilan")));
+            case Change.Events _, Change.Later _, Change.Continuity _ -> root;
+        };
+    }
+
+    /// A pin has the same id, and stays.
+    private static Element moved(Element root, Change.Move move) {
+        Score score = Score.parse(RequestedLocation.MOVE_SCORE).orElseThrow();
+        Element rule =
+                location(
+                        new Change.Location(
+                                RequestedLocation.PREFER + move.resource(),
+                                move.resource(),
+                                move.node(),
+                                score,
+                                Role.STARTED));
+        Element moved =
+                section(root, "constraints", all -> TreeEdit.childWithId(all, rule, it -> it));
+        return move.isLive()
+                ? moved
+                : of(
+                        of(moved, new Change.Meta(move.resource(), "allow-migrate", "false")),
+                        new Change.Meta(move.resource(), "on-drain", "relocate"));
+    }
+
+    private static Element location(Change.Location it) {
+        return Element.of("rsc_location", "id", it.id(), "rsc", it.resource())
+                .with("node", it.node().value())
+                .with("score", it.score().toString())
+                .with("role", it.role().toString());
+    }
+
+    /// A transient value would hide the permanent one, and only configured nodes have permanent ones.
+    private static Element attribute(Element root, NodeName node, String name, String value) {
+        UnaryOperator<Element> set = it -> pair(it, "instance_attributes", name, value);
+        return state(
+                within(root, "nodes", isNode(node), set),
+                node,
+                it -> it.changingChild("transient_attributes", set));
+    }
+
+    private static Element cleaned(Element element, String resource) {
+        if (element.is("lrm_resource")
+                && isOf(element.id(), resource)
+                && hasFailedMigration(element))
+            return element.withChildren(
+                    List.of(
+                            Element.of(
+                                            "lrm_rsc_op",
+                                            "id",
+                                            element.id() + "_last_0",
+                                            "operation",
+                                            "monitor",
+                                            "interval",
+                                            "0")
+                                    .with("call-id", "1")
+                                    .with("rc-code", "0")
+                                    .with("op-status", "0")
+                                    .with(
+                                            "transition-key",
+                                            new TransitionKey(1, 1, ExitCode.OK, "trial")
+                                                    .toString())));
+        if (element.is("lrm_resource"))
+            return isOf(element.id(), resource)
+                    ? TreeEdit.without(
+                            element, it -> new HistoryEntry(it.attributes()).isLastFailure())
+                    : element;
+        return element.withChildren(
+                element.children().stream()
+                        .filter(it -> !isForgotten(it, resource))
+                        .map(it -> cleaned(it, resource))
+                        .toList());
+    }
+
+    private static boolean isForgotten(Element element, String resource) {
+        if (element.is("lrm_resource"))
+            return isOf(element.id(), resource)
+                    && !hasFailedMigration(element)
+                    && latest(element)
+                            .filter(it ->
+                                    it.exitCode() == ExitCode.OK
+                                            || it.exitCode() == ExitCode.PROMOTED)
+                            .isEmpty();
+        String name = element.attribute("name", "");
+        return isOf(name, "fail-count-" + resource) || isOf(name, "last-failure-" + resource);
+    }
+
+    /// Then the guest is taken to be there, and the probe after the clean-up finds it.
+    private static boolean hasFailedMigration(Element history) {
+        return latest(history)
+                .filter(it -> it.task().isMigration() && !it.isPending() && !it.succeeded())
+                .isPresent();
+    }
+
+    private static Optional<HistoryEntry> latest(Element history) {
+        return history.children().stream()
+                .map(it -> new HistoryEntry(it.attributes()))
+                .max(Comparator.comparingLong(HistoryEntry::callId));
+    }
+
+    private static boolean isOf(String name, String resource) {
+        return name.equals(resource)
+                || name.startsWith(resource + ":")
+                || name.startsWith(resource + "#");
+    }
+
+    /// Sets the value in the first block without a rule, unless another one has it.
+    private static Element pair(Element owner, String kind, String name, String value) {
+        Predicate<Element> isPlain =
+                block ->
+                        block.is(kind)
+                                && block.child("rule").isEmpty()
+                                && block.attribute("id-ref").isEmpty();
+        Predicate<Element> hasIt =
+                isPlain.and(block ->
+                        block.children("nvpair")
+                                .anyMatch(it -> it.attribute("name", "").equals(name)));
+        return TreeEdit.child(
+                owner,
+                owner.children().stream().anyMatch(hasIt) ? hasIt : isPlain,
+                Element.of(kind, "id", owner.name() + "-" + owner.id() + "-" + kind),
+                block -> TreeEdit.pair(block, name, value));
+    }
+
+    static Predicate<Element> isNode(NodeName node) {
+        return it ->
+                (it.is("node") || it.is("node_state"))
+                        && node.isSame(it.attribute("uname", it.id()));
+    }
+
+    private static Element state(Element root, NodeName node, UnaryOperator<Element> change) {
+        return root.changingChild("status", it -> TreeEdit.existingChild(it, isNode(node), change));
+    }
+
+    private static Element section(Element root, String name, UnaryOperator<Element> change) {
+        return root.changingChild("configuration", it -> it.changingChild(name, change));
+    }
+
+    private static Element within(
+            Element root, String section, Predicate<Element> which, UnaryOperator<Element> change) {
+        return section(root, section, it -> TreeEdit.each(it, which, change));
+    }
+}

@@ -1,0 +1,148 @@
+package io.systole.simulator.remedy;
+
+import io.systole.cib.Cib;
+import io.systole.cib.config.ConstraintDefinition;
+import io.systole.cib.config.RemoteNodes;
+import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.config.ResourceDefinition.GroupDefinition;
+import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
+import io.systole.cib.config.ResourceTree;
+import io.systole.cib.config.Sbd;
+import io.systole.cib.document.Element;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.observe.ConfiguredResources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What the document says of the names in a reason. Commands take only configured names, and not each takes all of them.
+final class ConfiguredIds {
+    private final Cib cib;
+    private final ConfiguredResources effective;
+
+    ConfiguredIds(Schedule schedule) {
+        this.cib = schedule.input().cib();
+        this.effective = schedule.explanation().observation().configured();
+    }
+
+    private Stream<Element> section(String name) {
+        return cib.root().child("configuration").flatMap(it -> it.child(name)).stream()
+                .flatMap(it -> it.children().stream());
+    }
+
+    ResourceTree resources() {
+        return cib.resources();
+    }
+
+    /// Whether Systole's commands start and manage it by this name.
+    boolean isOperable(String name) {
+        return resources()
+                .top(name)
+                .filter(it ->
+                        it instanceof GroupDefinition
+                                || (it.id().equals(name) && !resources().isFenceDevice(name)))
+                .isPresent();
+    }
+
+    /// Whatever `no-quorum-policy` says.
+    boolean resetsWithoutQuorum() {
+        return Sbd.of(cib.root()) == Sbd.WATCHDOG_ONLY;
+    }
+
+    List<String> promotable() {
+        return effective.promotable().stream().sorted().toList();
+    }
+
+    boolean isVm(String name) {
+        return effective.isVm(name);
+    }
+
+    /// Whether all of the resource consists of agents that set health attributes.
+    boolean reportsHealth(String name) {
+        return resources().find(name).isPresent()
+                && resources().primitives(name).stream().allMatch(it -> it.agent().reportsHealth());
+    }
+
+    Optional<Element> constraint(String id) {
+        return section("constraints").filter(it -> it.id().equals(id)).findFirst();
+    }
+
+    /// The members of an ordering's sets that wait for another one.
+    List<String> laterInSets(Element order) {
+        var sets = order.children("resource_set").toList();
+        if (sets.isEmpty()) return List.of();
+        Element first = sets.getFirst();
+        boolean isSequential = LenientParser.isTrue(first.attribute("sequential", "true"));
+        return sets.stream()
+                .flatMap(it -> it.children("resource_ref"))
+                .skip(isSequential ? 1 : first.children("resource_ref").count())
+                .map(Element::id)
+                .toList();
+    }
+
+    /// The ids of the constraints that moves, bans and pins of the resource have left.
+    List<String> requests(String resource) {
+        var ids = new ArrayList<String>();
+        for (var constraint : cib.configuration().constraints())
+            if (constraint instanceof ConstraintDefinition.LocationDefinition location
+                    && location.attribute("rsc", "").equals(resource))
+                RequestedLocation.of(location)
+                        .filter(it -> it.kind() != RequestedLocation.Kind.MOVE)
+                        .ifPresent(it -> ids.add(it.id()));
+        return ids;
+    }
+
+    /// Cluster nodes and remote nodes.
+    List<NodeName> hosts() {
+        return Stream.concat(clusterNodes().stream(), RemoteNodes.in(cib.root()).stream()).toList();
+    }
+
+    List<NodeName> clusterNodes() {
+        return section("nodes")
+                .filter(it -> !it.attribute("type", "").equals("remote"))
+                .map(it -> new NodeName(it.attribute("uname", it.id())))
+                .toList();
+    }
+
+    /// A permanent attribute.
+    Optional<String> attribute(NodeName node, String name) {
+        return value(node(node), "instance_attributes", name);
+    }
+
+    long capacity(NodeName node, String name) {
+        return LenientParser.integer(value(node(node), "utilization", name).orElse("")).orElse(0);
+    }
+
+    boolean isCapacityWritten(String name) {
+        return resources()
+                .all()
+                .anyMatch(it ->
+                        it instanceof PrimitiveDefinition primitive
+                                && primitive.writesCapacity(name));
+    }
+
+    boolean hasCapacity(NodeName node, String name) {
+        return value(node(node), "utilization", name).isPresent();
+    }
+
+    long need(String resource, String name) {
+        return LenientParser.integer(effective.utilization(resource).getOrDefault(name, ""))
+                .orElse(0);
+    }
+
+    private Optional<Element> node(NodeName node) {
+        return section("nodes").filter(ChangeApplier.isNode(node)).findFirst();
+    }
+
+    private static Optional<String> value(Optional<Element> owner, String block, String name) {
+        return owner.stream()
+                .flatMap(it -> it.children(block))
+                .flatMap(it -> it.children("nvpair"))
+                .filter(it -> it.attribute("name", "").equals(name))
+                .flatMap(it -> it.attribute("value").stream())
+                .findFirst();
+    }
+}

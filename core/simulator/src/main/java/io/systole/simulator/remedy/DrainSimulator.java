@@ -1,0 +1,120 @@
+package io.systole.simulator.remedy;
+
+import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.observe.NodeStatus;
+import io.systole.simulator.Modification;
+import io.systole.simulator.Simulation;
+import io.systole.simulator.TransitionForecast;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds out whether a remedy makes a later drain worse. Each host is drained alone, with the others in service.
+final class DrainSimulator {
+    /// Hosts times resources up to which each host is tried.
+    private static final int MOST_TRIED = 2_000;
+
+    /// @param remaining what can't leave the host
+    /// @param down      what ran before the drain, and does not run after it
+    private record Drain(Set<String> remaining, Set<String> down) {
+        boolean isClean() {
+            return remaining.isEmpty() && down.isEmpty();
+        }
+    }
+
+    private final Schedule original;
+    private final List<NodeName> hosts;
+    private final List<NodeName> drained;
+    private final int mostHosts;
+    private final Map<NodeName, Drain> without = new HashMap<>();
+    private @Nullable Schedule atRest;
+
+    DrainSimulator(Schedule original) {
+        this.original = original;
+        Explanation plan = original.explanation();
+        var online =
+                plan.observation().status().nodes().stream()
+                        .filter(it -> it.isOnline() && it.kind() != NodeStatus.Kind.GUEST)
+                        .toList();
+        this.hosts = online.stream().map(NodeStatus::name).toList();
+        this.drained = hosts.stream().filter(plan::isDrained).toList();
+        this.mostHosts = Math.max(1, MOST_TRIED / Math.max(1, plan.outcomes().size()));
+    }
+
+    int untriedHosts() {
+        return Math.max(0, hosts.size() - mostHosts);
+    }
+
+    /// What runs only thanks to the remedy does not count.
+    ///
+    /// @param likely  the hosts to begin with
+    /// @param mayHold the remedy says that a resource shall stay where the drain would leave it stopped
+    boolean worsens(Schedule tried, List<NodeName> likely, boolean mayHold) {
+        Schedule changed = new TransitionForecast(tried).last();
+        return Stream.concat(likely.stream().filter(hosts::contains), hosts.stream())
+                .distinct()
+                .limit(mostHosts)
+                .anyMatch(host -> isWorse(drain(changed, host), host, mayHold));
+    }
+
+    private boolean isWorse(Drain with, NodeName host, boolean mayHold) {
+        if (with.isClean()) return false;
+        Drain before = without.computeIfAbsent(host, _ -> drain(atRest(), host));
+        Set<String> running = active(atRest(), _ -> true);
+        Set<String> reachable = active(atRest(), it -> !atRest().explanation().isLost(it));
+        boolean blocks =
+                !Collections.disjoint(with.remaining(), running)
+                        && !(mayHold && !Collections.disjoint(before.down(), with.remaining()));
+        return before.remaining().isEmpty()
+                && (blocks
+                        || with.down().stream().filter(reachable::contains).count()
+                                > before.down().size());
+    }
+
+    private Schedule atRest() {
+        if (atRest == null) atRest = new TransitionForecast(original).last();
+        return atRest;
+    }
+
+    Schedule plan(Schedule.Input cluster, NodeName host) {
+        var events = new ArrayList<Modification>();
+        for (NodeName other : drained)
+            events.add(new Modification.Standby(other.value(), Modification.Switch.OFF));
+        events.add(new Modification.Standby(host.value(), Modification.Switch.ON));
+        return cluster.with(Simulation.modified(cluster.cib(), events, cluster.now())).schedule();
+    }
+
+    private Drain drain(Schedule cluster, NodeName host) {
+        Schedule first = plan(cluster.input(), host);
+        Drain drain = result(cluster, first, host);
+        return drain.isClean()
+                ? drain
+                : result(cluster, new TransitionForecast(first).last(), host);
+    }
+
+    private static Drain result(Schedule cluster, Schedule plan, NodeName host) {
+        Set<String> down = active(cluster, _ -> true);
+        down.removeAll(active(plan, _ -> true));
+        down.removeIf(plan.input().cib().resources()::isFenceDevice);
+        return new Drain(active(plan, host::equals), down);
+    }
+
+    /// After the plan.
+    private static Set<String> active(Schedule plan, Predicate<NodeName> where) {
+        return plan.explanation().outcomes().stream()
+                .filter(it -> it.after().stream().anyMatch(where))
+                .map(Outcome::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

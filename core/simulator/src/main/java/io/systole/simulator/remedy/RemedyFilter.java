@@ -1,0 +1,124 @@
+package io.systole.simulator.remedy;
+
+import io.systole.model.NodeName;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Decides whether a step may be advised, by comparing the plan that it leads to with the plan without it. It sees results, not
+/// kinds of remedies. [FixSearch] adds that no part of the step is spare, and that it is the mildest.
+final class RemedyFilter {
+    /// The only kind of [Fix].
+    static final class Passed implements Fix {
+        private final Goal goal;
+        private final List<Remedy> remedies;
+        private final Consequences consequences;
+
+        private Passed(Goal goal, List<Remedy> remedies, Consequences consequences) {
+            this.goal = goal;
+            this.remedies = List.copyOf(remedies);
+            this.consequences = consequences;
+        }
+
+        @Override
+        public Goal goal() {
+            return goal;
+        }
+
+        @Override
+        public List<Remedy> remedies() {
+            return remedies;
+        }
+
+        @Override
+        public Consequences consequences() {
+            return consequences;
+        }
+    }
+
+    private final RemedySimulator present;
+    private final RemedySimulator supposed;
+
+    /// @param present  the cluster to which the advice is applied
+    /// @param supposed the one that the question is about, such as that with a host lost; often the same
+    RemedyFilter(RemedySimulator present, RemedySimulator supposed) {
+        this.present = present;
+        this.supposed = supposed;
+    }
+
+    Optional<Fix> pass(Goal goal, List<Remedy> step) {
+        if (!isOneStep(step) || !supposed.reaches(goal, step)) return Optional.empty();
+        for (RemedySimulator cluster : List.of(supposed, present))
+            if (breaksConstraint(cluster, step) || fences(cluster, step)) return Optional.empty();
+        var result = goal.outcomes(supposed.of(step).schedule().explanation());
+        boolean needsDrains =
+                !step.stream().allMatch(it -> it.returnsHost() || cleansFenceDevice(it));
+        if (needsDrains
+                && present.drains()
+                        .worsens(
+                                present.of(step).schedule(),
+                                hostsOf(result, step),
+                                step.getFirst().holds())) return Optional.empty();
+        return Optional.of(
+                new Passed(
+                        goal,
+                        step,
+                        consequences(
+                                step, result, needsDrains ? present.drains().untriedHosts() : 0)));
+    }
+
+    private boolean cleansFenceDevice(Remedy remedy) {
+        return remedy.change() instanceof Change.CleanUp it
+                && present.original().input().cib().resources().isFenceDevice(it.resource());
+    }
+
+    private static boolean isOneStep(List<Remedy> step) {
+        return step.stream().map(Remedy::step).distinct().count() == 1
+                || step.stream().map(Remedy::commands).distinct().count() == 1;
+    }
+
+    private static boolean breaksConstraint(RemedySimulator cluster, List<Remedy> step) {
+        return new ConstraintGuard(new ConfiguredIds(cluster.original()), cluster.effects(), step)
+                .objects(cluster.of(step).schedule().explanation().constraintEffects());
+    }
+
+    /// A repair by hand, such as the return of the quorum, only lets the cluster do what is due.
+    private static boolean fences(RemedySimulator cluster, List<Remedy> step) {
+        return !step.stream().allMatch(Remedy::isRepair) && !cluster.fenced(step).isEmpty();
+    }
+
+    /// Where the resources run that the step concerns.
+    private List<NodeName> hostsOf(List<Outcome> result, List<Remedy> step) {
+        Explanation plan = present.of(step).schedule().explanation();
+        var changed =
+                step.stream()
+                        .flatMap(it ->
+                                it.change() instanceof Change.Meta meta
+                                        ? Stream.of(meta.resource())
+                                        : Stream.empty());
+        return Stream.concat(changed, result.stream().map(Outcome::name))
+                .distinct()
+                .flatMap(it -> plan.outcomes(it).stream())
+                .flatMap(it -> it.after().stream())
+                .toList();
+    }
+
+    private Consequences consequences(List<Remedy> step, List<Outcome> result, int untriedHosts) {
+        List<Outcome> interrupted = present.interrupted(step);
+        var names = interrupted.stream().map(Outcome::name).toList();
+        var later =
+                supposed.interrupted(step).stream()
+                        .filter(it -> !names.contains(it.name()))
+                        .toList();
+        var besides =
+                supposed.changes(step).stream()
+                        .filter(it ->
+                                !result.contains(it)
+                                        && !interrupted.contains(it)
+                                        && !later.contains(it))
+                        .toList();
+        return new Consequences(result, besides, interrupted, later, untriedHosts);
+    }
+}

@@ -1,0 +1,206 @@
+package io.systole.simulator.remedy;
+
+import io.systole.cib.Cib;
+import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.ConstraintEffects;
+import io.systole.scheduler.explain.NodeChange;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.explain.ResourceChange;
+import io.systole.simulator.CibPruner;
+import io.systole.simulator.Simulation;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Plans copies of one document with remedies applied, each combination once.
+final class RemedySimulator {
+    /// From this many resources on, the results of probes are most of a document, and are left out.
+    private static final int LARGE = 200;
+
+    private final Schedule original;
+    private final Schedule.Input input;
+    private final List<Outcome> outcomes;
+    private final Map<List<Change>, Attempt> known = new HashMap<>();
+    private final boolean isLarge;
+    private @Nullable Cib document;
+    private @Nullable ConstraintEffects effects;
+    private @Nullable DrainSimulator drains;
+    private int plans;
+
+    /// @param lasts whether each move that was asked for happens as asked, and is not undone afterwards
+    /// @param earlier what a transition before that of the schedule does
+    record Attempt(Schedule schedule, boolean lasts, List<Outcome> earlier) {}
+
+    RemedySimulator(Schedule original) {
+        this.original = original;
+        this.input = original.input();
+        this.outcomes = original.explanation().outcomes();
+        this.isLarge = outcomes.size() >= LARGE;
+    }
+
+    /// The plan without any remedy.
+    Schedule original() {
+        return original;
+    }
+
+    DrainSimulator drains() {
+        if (drains == null) drains = new DrainSimulator(original);
+        return drains;
+    }
+
+    ConstraintEffects effects() {
+        if (effects == null) effects = original.explanation().constraintEffects();
+        return effects;
+    }
+
+    /// How many plans have been made.
+    int plans() {
+        return plans;
+    }
+
+    /// The cluster after these changes.
+    static Schedule.Input changed(Schedule.Input input, List<Change> changes) {
+        Element root = input.cib().root();
+        Instant now = input.now();
+        Policy policy = input.policy();
+        for (Change change : changes) {
+            if (change instanceof Change.Later(var time) && time.isAfter(now)) now = time;
+            if (change instanceof Change.Continuity) policy = Policy.CONTINUITY;
+            root =
+                    change instanceof Change.Events(var events)
+                            ? Simulation.modified(read(root, input), events, now).root()
+                            : ChangeApplier.of(root, change);
+        }
+        return new Schedule.Input(read(root, input), now, policy, input.isLive());
+    }
+
+    private static Cib read(Element root, Schedule.Input input) {
+        return CibReader.understand(root, input.cib());
+    }
+
+    Attempt of(List<Remedy> remedies) {
+        return known.computeIfAbsent(remedies.stream().map(Remedy::change).toList(), this::attempt);
+    }
+
+    boolean reaches(Goal goal, List<Remedy> remedies) {
+        Attempt attempt = of(remedies);
+        return attempt.lasts() && goal.isMet(attempt.schedule().explanation());
+    }
+
+    /// What happens only with the remedies.
+    List<Outcome> changes(List<Remedy> remedies) {
+        var anyway =
+                outcomes.stream().map(RemedySimulator::comparableParts).collect(Collectors.toSet());
+        var starting = names(it -> it.before().isEmpty() && it.healthy());
+        Attempt attempt = of(remedies);
+        return Stream.concat(
+                        attempt.earlier().stream(),
+                        attempt.schedule().explanation().outcomes().stream())
+                .filter(it ->
+                        it.change().isPresent() || (!it.healthy() && starting.contains(it.name())))
+                .filter(it ->
+                        !attempt.schedule().input().cib().resources().isFenceDevice(it.name()))
+                .filter(it -> !anyway.contains(comparableParts(it)))
+                .toList();
+    }
+
+    private static List<Object> comparableParts(Outcome it) {
+        return List.of(it.name(), it.before(), it.after(), it.role(), it.disturbed());
+    }
+
+    private Set<String> names(Predicate<Outcome> which) {
+        return outcomes.stream().filter(which).map(Outcome::name).collect(Collectors.toSet());
+    }
+
+    /// What would have kept running without the remedies.
+    List<Outcome> interrupted(List<Remedy> remedies) {
+        var anyway =
+                outcomes.stream()
+                        .filter(Outcome::disturbed)
+                        .map(it -> List.of(it.name(), it.before()))
+                        .collect(Collectors.toSet());
+        return changes(remedies).stream()
+                .filter(it -> !it.before().stream().allMatch(original.explanation()::isLost))
+                .filter(it -> it.disturbed() && !anyway.contains(List.of(it.name(), it.before())))
+                .toList();
+    }
+
+    /// The hosts that are fenced only with the remedies.
+    List<NodeName> fenced(List<Remedy> remedies) {
+        var anyway = fenced(original);
+        return fenced(of(remedies).schedule()).stream().filter(it -> !anyway.contains(it)).toList();
+    }
+
+    private static List<NodeName> fenced(Schedule plan) {
+        return plan.explanation().summary().nodes().stream()
+                .filter(it -> it instanceof NodeChange.Fence fence && !fence.action().equals("on"))
+                .map(NodeChange::node)
+                .toList();
+    }
+
+    private Attempt attempt(List<Change> changes) {
+        if (document == null) document = isLarge ? CibPruner.of(input.cib()) : input.cib();
+        Schedule schedule = plan(changed(input.with(document), changes));
+        var moves =
+                changes.stream()
+                        .filter(Change.Move.class::isInstance)
+                        .map(Change.Move.class::cast)
+                        .toList();
+        if (moves.isEmpty()) return continued(schedule);
+        if (!moves.stream().allMatch(move -> arrives(move, schedule)))
+            return new Attempt(schedule, false, List.of());
+        List<Change> rules =
+                moves.stream()
+                        .<Change>map(it ->
+                                new Change.WithoutConstraint(
+                                        RequestedLocation.PREFER + it.resource()))
+                        .toList();
+        Schedule next = plan(changed(schedule.input().with(Simulation.after(schedule)), rules));
+        return new Attempt(
+                schedule, moves.stream().allMatch(move -> arrives(move, next)), List.of());
+    }
+
+    /// What is held may go in the next transition, when this one has prepared its target.
+    private Attempt continued(Schedule schedule) {
+        var changes =
+                schedule.explanation().outcomes().stream()
+                        .filter(it -> it.change().isPresent())
+                        .toList();
+        boolean prepares =
+                changes.stream()
+                        .anyMatch(it ->
+                                it.is(ResourceChange.Verb.START)
+                                        || it.is(ResourceChange.Verb.PROMOTE));
+        if (schedule.stays().isEmpty()
+                || !prepares
+                || changes.stream().anyMatch(it -> it.disturbed() && it.healthy()))
+            return new Attempt(schedule, true, List.of());
+        Schedule next = plan(schedule.input().with(Simulation.after(schedule)));
+        return next.stays().size() < schedule.stays().size()
+                ? new Attempt(next, true, changes)
+                : new Attempt(schedule, true, List.of());
+    }
+
+    private static boolean arrives(Change.Move move, Schedule schedule) {
+        return schedule.explanation().outcomes(move.resource()).stream()
+                .allMatch(it ->
+                        it.after().equals(List.of(move.node()))
+                                && !(move.isLive() && it.disturbed()));
+    }
+
+    private Schedule plan(Schedule.Input changed) {
+        plans++;
+        return changed.schedule();
+    }
+}

@@ -1,0 +1,77 @@
+package io.systole.http;
+
+import io.javalin.http.Context;
+import io.systole.control.access.UserRole;
+import io.systole.http.api.Refusal;
+import io.systole.http.api.User;
+import io.systole.http.api.Users;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import jdk.net.ExtendedSocketOptions;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.server.ConnectionMetaData;
+
+/// Finds out who calls.
+record CallerIdentifier(Authenticator signIn, Users users) {
+    static final String COOKIE = "systole";
+
+    private static final String ROOT = "root";
+
+    /// Empty if nobody is signed in who may see the cluster.
+    Optional<User> of(Context context) {
+        return switch (Connectors.kind(connection(context).getConnector())) {
+            case LOOPBACK -> Optional.of(new User(System.getProperty("user.name"), true));
+            case UNIX_SOCKET -> ofThisHost(peer(connection(context)));
+            case TLS ->
+                    users.find(
+                                    Optional.ofNullable(context.cookie(COOKIE)),
+                                    Optional.ofNullable(context.header("Authorization")),
+                                    context.ip())
+                            .flatMap(known -> ofThisHost(known.name()));
+        };
+    }
+
+    /// Whether a user who was let in a while ago may still see the cluster.
+    boolean mayStillSee(Context context, User user) {
+        try {
+            return switch (Connectors.kind(connection(context).getConnector())) {
+                case LOOPBACK -> true;
+                case UNIX_SOCKET, TLS -> ofThisHost(user.name()).isPresent();
+            };
+        } catch (Refusal excluded) {
+            return false;
+        }
+    }
+
+    static ConnectionMetaData connection(Context context) {
+        return ServletContextRequest.getServletContextRequest(context.req())
+                .getConnectionMetaData();
+    }
+
+    private Optional<User> ofThisHost(String name) {
+        return name.equals(ROOT)
+                ? Optional.of(new User(name, true))
+                : signIn.ofThisHost(name).map(role -> user(name, role));
+    }
+
+    /// @throws Refusal if the user may not see the cluster
+    static User user(String name, UserRole role) {
+        return switch (role) {
+            case OPERATOR -> new User(name, true);
+            case VIEWER -> new User(name, false);
+            case EXCLUDED ->
+                    throw Refusal.of(403, "Not allowed", UserRole.whyNotSee(name), UserRole.REMEDY);
+        };
+    }
+
+    private static String peer(ConnectionMetaData connection) {
+        var end = (SocketChannelEndPoint) connection.getConnection().getEndPoint();
+        try {
+            return end.getChannel().getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
+        } catch (IOException gone) {
+            throw new UncheckedIOException("The caller has gone", gone);
+        }
+    }
+}

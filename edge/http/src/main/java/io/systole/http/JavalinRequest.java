@@ -1,0 +1,70 @@
+package io.systole.http;
+
+import io.javalin.http.Context;
+import io.systole.http.api.ApiRequest;
+import io.systole.http.api.Refusal;
+import io.systole.http.api.Route.Content;
+import io.systole.http.api.User;
+import io.systole.model.Limits;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/// A request as Javalin has read it.
+///
+/// @param expected what its body must contain
+record JavalinRequest(Context context, Optional<User> caller, Content expected)
+        implements ApiRequest {
+
+    @Override
+    public String address() {
+        return context.ip();
+    }
+
+    @Override
+    public String part(String name) {
+        return context.pathParam(name);
+    }
+
+    @Override
+    public Optional<String> query(String name) {
+        return Optional.ofNullable(context.queryParam(name));
+    }
+
+    @Override
+    public Optional<String> header(String name) {
+        return Optional.ofNullable(context.header(name));
+    }
+
+    @Override
+    public Optional<String> token() {
+        return Optional.ofNullable(context.cookie(CallerIdentifier.COOKIE));
+    }
+
+    @Override
+    public String body() {
+        return switch (expected) {
+            case Content.Nothing() -> "";
+            case Content.Data _ -> body("application/json", Limits.JSON_REQUEST_BYTES);
+            case Content.Text(var type) ->
+                    body(type, Limits.ofRequests(Runtime.getRuntime().maxMemory()).bytes());
+        };
+    }
+
+    /// Pages of other sites can't send such a type unasked.
+    private String body(String type, int longest) {
+        String given = header("Content-Type").orElse("").split(";", 2)[0];
+        if (!given.strip().equalsIgnoreCase(type))
+            throw Refusal.of(415, "Wrong type", "The body must be of the type " + type + ".");
+        byte[] bytes;
+        try {
+            bytes = context.bodyInputStream().readNBytes(longest + 1);
+        } catch (IOException unreadable) {
+            throw Refusal.malformed("The body can't be read.");
+        }
+        if (bytes.length > longest)
+            throw Refusal.of(
+                    413, "Too long", "The body is longer than %d bytes.".formatted(longest));
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+}

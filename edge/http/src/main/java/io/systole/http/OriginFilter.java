@@ -1,0 +1,35 @@
+package io.systole.http;
+
+import io.javalin.http.Context;
+import io.systole.http.api.Refusal;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Refuses what a page of another site makes a browser send.
+final class OriginFilter {
+    private static final Set<String> HARMLESS = Set.of("GET", "HEAD");
+
+    /// With or without a port.
+    private static final Pattern THIS_COMPUTER =
+            Pattern.compile("(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
+
+    private OriginFilter() {}
+
+    static void check(Context context) {
+        String host = Optional.ofNullable(context.header("Host")).orElse("");
+        // A foreign name that leads to this computer is a trick: there nobody signs in.
+        boolean isLoopback =
+                Connectors.kind(CallerIdentifier.connection(context).getConnector())
+                        == Connectors.Kind.LOOPBACK;
+        if (isLoopback && !THIS_COMPUTER.matcher(host).matches())
+            throw Refusal.of(421, "Wrong name", "This server is called localhost.");
+        if (HARMLESS.contains(context.method().name())) return;
+        String origin = Optional.ofNullable(context.header("Origin")).orElse("");
+        if (!origin.isEmpty() && !origin.replaceFirst("^https?://", "").equals(host))
+            throw Refusal.of(
+                    403,
+                    "Cross-origin request",
+                    "A page from %s may change nothing here.".formatted(origin));
+    }
+}

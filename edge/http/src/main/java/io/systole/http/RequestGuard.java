@@ -1,0 +1,139 @@
+package io.systole.http;
+
+import io.javalin.http.Context;
+import io.systole.http.WebUiFiles.PageFile;
+import io.systole.http.api.ApiResponse;
+import io.systole.http.api.Refusal;
+import io.systole.http.api.Route;
+import io.systole.http.api.Route.Access;
+import io.systole.http.api.User;
+import io.systole.http.json.Json;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+
+/// Lets requests in, or refuses them.
+record RequestGuard(CallerIdentifier callers) {
+    private static final System.Logger LOG = System.getLogger(RequestGuard.class.getName());
+
+    /// The page may load nothing from elsewhere, and run no script that is written into it.
+    private static final String CONTENT_SECURITY_POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; connect-src 'self';"
+                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+    private static final int BUSY = 503;
+    private static final long LONGEST_SKIPPED = 1_000_000;
+
+    void handle(Context context, Route route) throws IOException, InterruptedException {
+        guard(
+                context,
+                route.access(),
+                caller -> {
+                    OriginFilter.check(context);
+                    var call = new JavalinRequest(context, caller, route.takes());
+                    if (route.access() != Access.EVERYBODY) call.user();
+                    if (route.access() == Access.OPERATORS) call.user().checkMayChange();
+                    ApiResponse answer = route.handler().answer(call);
+                    skipBody(context);
+                    ResponseWriter.send(
+                            context, answer, () -> callers.mayStillSee(context, call.user()));
+                });
+    }
+
+    /// A path or a method that there is not.
+    void handleUnknown(Context context) {
+        secure(context);
+        refuse(context, unknown(context));
+    }
+
+    private Refusal unknown(Context context) {
+        try {
+            if (callers.of(context).isEmpty()) return Refusal.notSignedIn();
+        } catch (Refusal refusal) {
+            return refusal.withoutDetails();
+        }
+        return Refusal.of(
+                404,
+                "Unknown path",
+                "There is no %s %s.".formatted(context.method(), context.path()),
+                "/v1/openapi.json lists all paths.");
+    }
+
+    /// Everybody may load the page: it shows nothing before somebody has signed in.
+    void handlePage(Context context, String path) throws IOException {
+        Optional<PageFile> file = WebUiFiles.find(path);
+        if (file.isEmpty()) {
+            handleUnknown(context);
+            return;
+        }
+        secure(context);
+        ResponseWriter.send(context, file.get());
+    }
+
+    @FunctionalInterface
+    private interface Work {
+        void run(Optional<User> caller) throws IOException, InterruptedException;
+    }
+
+    private static void secure(Context context) {
+        context.header("Content-Security-Policy", CONTENT_SECURITY_POLICY)
+                .header("X-Content-Type-Options", "nosniff")
+                .header("Referrer-Policy", "no-referrer")
+                .header("Cross-Origin-Opener-Policy", "same-origin")
+                .header("Cross-Origin-Resource-Policy", "same-origin");
+    }
+
+    private void guard(Context context, Access access, Work work)
+            throws IOException, InterruptedException {
+        secure(context);
+        Optional<User> caller = Optional.empty();
+        try {
+            caller = caller(context, access);
+            work.run(caller);
+        } catch (Refusal refusal) {
+            refuse(context, caller.isPresent() ? refusal : refusal.withoutDetails());
+        } catch (RuntimeException | StackOverflowError failure) {
+            LOG.log(Level.ERROR, "%s %s".formatted(context.method(), context.path()), failure);
+            send(
+                    context,
+                    Refusal.of(
+                                    500,
+                                    "Internal error",
+                                    "This request can't be answered.",
+                                    "Please report it with the archive of `systole report` from this host.")
+                            .problem());
+        }
+    }
+
+    /// Who has lost all rights can still sign out, or sign in as another user.
+    private Optional<User> caller(Context context, Access access) {
+        try {
+            return callers.of(context);
+        } catch (Refusal refusal) {
+            if (access == Access.EVERYBODY) return Optional.empty();
+            throw refusal;
+        }
+    }
+
+    private static void refuse(Context context, Refusal refusal) {
+        skipBody(context);
+        send(context, refusal.problem());
+    }
+
+    /// With a body that nobody has read, the connection would be closed before the answer has arrived.
+    private static void skipBody(Context context) {
+        try {
+            context.bodyInputStream().skip(LONGEST_SKIPPED);
+        } catch (IOException unreadable) {
+            // Then the connection is closed.
+        }
+    }
+
+    private static void send(Context context, Refusal.Problem problem) {
+        if (context.res().isCommitted()) return;
+        if (problem.status() == BUSY) context.header("Retry-After", "5");
+        context.status(problem.status())
+                .contentType("application/problem+json")
+                .result(Json.line(problem));
+    }
+}

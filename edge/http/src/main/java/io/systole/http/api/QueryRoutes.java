@@ -1,0 +1,137 @@
+package io.systole.http.api;
+
+import io.systole.cib.document.Element;
+import io.systole.control.Cluster;
+import io.systole.control.diagnosis.ClusterDiagnosis;
+import io.systole.control.diagnosis.Finding;
+import io.systole.control.edit.Drain;
+import io.systole.control.plan.PlanReport;
+import io.systole.control.report.DaemonReports;
+import io.systole.control.report.HostPrechecks;
+import io.systole.control.request.Request;
+import io.systole.control.why.WhyReport;
+import io.systole.http.api.ApiResponse.Data;
+import io.systole.http.feed.ClusterFeed;
+import io.systole.http.feed.FeedSnapshot;
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/// What would happen, and why it is as it is.
+///
+/// @param restore makes the request for the number of a past configuration
+record QueryRoutes(
+        Cluster cluster,
+        ClusterFeed feed,
+        QueryExecutor questions,
+        BiFunction<String, Element, Request> restore) {
+
+    /// @param findings the worst first
+    public record Findings(List<Finding.Data> findings) {}
+
+    List<Route> routes() {
+        return List.of(
+                Route.ask(
+                        "/v1/plan",
+                        WhatIfRequest.class,
+                        PlanReport.class,
+                        "What would follow from changes and failures",
+                        (_, question) -> plan(question)),
+                Route.get(
+                                "/v1/checks",
+                                HostPrechecks.class,
+                                "What the hosts have found against migrations; with repeat=true they check again",
+                                this::checks)
+                        .with("repeat"),
+                Route.get(
+                        "/v1/doctor",
+                        Findings.class,
+                        "The risks that `systole doctor` finds",
+                        _ -> doctor()),
+                Route.get(
+                        "/v1/why/{thing}",
+                        WhyReport.class,
+                        "Why a host or a resource is as it is",
+                        call -> why(call.part("thing"))),
+                Route.get(
+                        "/v1/why-not/{resource}/{host}",
+                        WhyReport.class,
+                        "Why a resource is not on a host",
+                        call -> whyNot(call.part("resource"), call.part("host"))));
+    }
+
+    private Data<PlanReport> plan(WhatIfRequest question) throws InterruptedException {
+        FeedSnapshot now = feed.latest();
+
+        if (!question.maintain().isEmpty()
+                || NameValidator.hosts(now.document(), question.drain()).stream()
+                        .anyMatch(it -> !Drain.isOn(now.document(), it))) cluster.repeatChecks();
+        DaemonReports reports = cluster.reports();
+        return questions.ask(
+                now.document(),
+                "plan " + question + reports.checks().problems() + reports.checks().missed(),
+                () ->
+                        question.answer(
+                                now,
+                                now.snapshot().with(reports),
+                                number -> restore.apply(number, now.document())));
+    }
+
+    private Data<Findings> doctor() throws InterruptedException {
+        FeedSnapshot now = feed.latest();
+        return questions.ask(
+                now.document(),
+                "doctor " + now.batch(),
+                () ->
+                        new Findings(
+                                ClusterDiagnosis.of(cluster, now.snapshot(), now.status()).stream()
+                                        .map(Finding::data)
+                                        .toList()));
+    }
+
+    private Data<HostPrechecks> checks(ApiRequest call) throws InterruptedException {
+        if (call.isSet("repeat")) cluster.repeatChecks();
+        return Data.of(cluster.checks());
+    }
+
+    private Data<WhyReport> why(String thing) throws InterruptedException {
+        FeedSnapshot now = feed.latest();
+        var troubles = now.status().troubles();
+        for (NodeName host : now.snapshot().hosts())
+            if (host.isSame(thing)) return Data.of(WhyReport.of(now.view(), host).with(troubles));
+        return questions.ask(
+                now.document(),
+                "why " + thing + troubles,
+                () -> {
+                    var known = now.snapshot().resources();
+                    NameValidator.name(404, "host or resource", thing, known);
+                    return joined(thing, WhyReport.of(now.snapshot(), thing)).with(troubles);
+                });
+    }
+
+    private Data<WhyReport> whyNot(String resource, String host) throws InterruptedException {
+        FeedSnapshot now = feed.latest();
+        NodeName node = NameValidator.host(now.document(), host);
+        return questions.ask(
+                now.document(),
+                "why-not %s %s".formatted(resource, host),
+                () -> {
+                    NameValidator.name(404, "resource", resource, now.snapshot().resources());
+                    return joined(resource, WhyReport.whyNot(now.snapshot(), resource, node));
+                });
+    }
+
+    /// A group or a clone has an answer for each of its parts.
+    private static WhyReport joined(String thing, List<WhyReport> parts) {
+        if (parts.size() == 1) return parts.getFirst();
+        return new WhyReport(
+                thing,
+                parts.isEmpty()
+                        ? "Nothing is known of " + thing + "."
+                        : parts.stream().map(WhyReport::answer).collect(Collectors.joining(" ")),
+                parts.stream().flatMap(part -> part.because().stream()).distinct().toList(),
+                parts.stream().flatMap(part -> part.advice().stream()).distinct().toList(),
+                parts.isEmpty() ? List.of() : parts.getFirst().hosts());
+    }
+}

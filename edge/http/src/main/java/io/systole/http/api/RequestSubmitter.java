@@ -1,0 +1,147 @@
+package io.systole.http.api;
+
+import io.systole.control.Cluster;
+import io.systole.control.execution.OperatedCluster;
+import io.systole.control.execution.RequestSubmission;
+import io.systole.control.execution.RequestSubmission.Checked;
+import io.systole.control.plan.RunPlan;
+import io.systole.control.request.ChangePlan;
+import io.systole.control.request.Progress;
+import io.systole.control.request.Request;
+import io.systole.control.view.Snapshot;
+import io.systole.http.feed.ClusterFeed;
+import io.systole.model.NodeName;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Carries out requests as the command line does, but does not wait for their end.
+final class RequestSubmitter {
+    private static final System.Logger LOG = System.getLogger(RequestSubmitter.class.getName());
+
+    /// A script that has gone wild shall not keep the cluster busy.
+    private static final int CHANGES_A_MINUTE = 300;
+
+    private final Function<User, OperatedCluster> operated;
+    private final ClusterFeed feed;
+    private final QueryExecutor questions;
+    private final RateLimit limit = new RateLimit(CHANGES_A_MINUTE);
+
+    RequestSubmitter(
+            Function<User, OperatedCluster> operated, ClusterFeed feed, QueryExecutor questions) {
+        this.operated = operated;
+        this.feed = feed;
+        this.questions = questions;
+    }
+
+    /// Whether planned interruptions stop a request.
+    enum Outages {
+        ACCEPTED,
+        REFUSED;
+
+        static Outages accepted(boolean areAccepted) {
+            return areAccepted ? ACCEPTED : REFUSED;
+        }
+    }
+
+    /// A caller of the API can't be asked: it gives its consent beforehand.
+    private record Caller(QueryExecutor questions, Outages outages, boolean isForced)
+            implements RequestSubmission.Requester {
+        @Override
+        public Checked plan(Supplier<Checked> planning) throws InterruptedException {
+            return questions.work(planning);
+        }
+
+        @Override
+        public boolean getConsent(ChangePlan plan, List<String> interrupted) {
+            if (outages == Outages.ACCEPTED) return false;
+            Stream<String> harm =
+                    interrupted.isEmpty()
+                            ? plan.overriddenPins().stream().map(ChangePlan.OverriddenPin::describe)
+                            : plan.outages().stream()
+                                    .filter(it -> interrupted.contains(it.resource()))
+                                    .map(RequestSubmitter::sentence);
+            String sentences = harm.collect(Collectors.joining(" "));
+            if (sentences.isEmpty()) return false;
+            throw Refusal.wouldInterrupt(sentences);
+        }
+    }
+
+    /// What is kept of it where the document has no place for it.
+    static void log(ApiRequest call, String command) {
+        // A reason has no lines of its own: they might look like those of others.
+        String reason =
+                call.reason().map(it -> " (" + it.replaceAll("\\p{Cntrl}", " ") + ")").orElse("");
+        LOG.log(Level.INFO, "{0}: {1}{2}", call.user().name(), command, reason);
+    }
+
+    void make(ApiRequest call, Request request, Outages outages) throws InterruptedException {
+        make(call, request, outages, call.reason());
+    }
+
+    void make(ApiRequest call, Request request, Outages outages, Optional<String> reason)
+            throws InterruptedException {
+        User user = call.user();
+        if (isMade(request, feed.present(), call.isSet(Route.FORCE))) return;
+        limit.check(user.name(), user.name() + " has made too many changes.");
+        var caller = new Caller(questions, outages, call.isSet(Route.FORCE));
+        RequestSubmission.submit(operated.apply(user), request, reason, caller)
+                .ifPresent(RequestSubmitter::refuse);
+        limit.count(user.name());
+        log(call, request.command());
+    }
+
+    private static void refuse(RequestSubmission.Rejection rejection) {
+        throw switch (rejection.kind()) {
+            case HOPELESS, REFUSED_BY_CLUSTER -> refusal(rejection.sentence());
+            case BUSY -> Refusal.of(503, "Busy", rejection.sentence(), "Try again later.");
+        };
+    }
+
+    void dismissFailedChecks(ApiRequest call, String resource) {
+        check(operated.apply(call.user()).dismissFailedChecks(resource));
+    }
+
+    /// Refuses a maintenance run that would get stuck at one of its hosts.
+    RunPlan checkRun(ApiRequest call, List<NodeName> hosts) throws InterruptedException {
+        Cluster cluster = operated.apply(call.user()).cluster();
+        cluster.repeatChecks();
+        Snapshot now = feed.present().with(cluster.reports());
+        RunPlan plan = questions.work(() -> RunPlan.of(now, hosts, call.isSet(Route.FORCE)));
+        check(questions.work(plan::obstacle));
+        return plan;
+    }
+
+    RunPlan planRest(Snapshot now) throws InterruptedException {
+        return questions.work(() -> RunPlan.ofRest(now));
+    }
+
+    /// Whether nothing is left to change.
+    private boolean isMade(Request request, Snapshot now, boolean isForced) {
+        if (request.ready(feed.latest().view()) instanceof Progress.UnderWay(var obstacle))
+            throw refusal(obstacle);
+        Optional<String> objection = request.objection(now.document(), isForced);
+        boolean isHopeless = request.progress(feed.latest().view()) instanceof Progress.Blocked;
+        if (isHopeless) check(objection);
+        return objection.isPresent();
+    }
+
+    /// @param reason as a sentence
+    static Refusal refusal(String reason) {
+        return Refusal.of(409, "Not possible", reason);
+    }
+
+    /// @param refusal the reason as a sentence, if there is one
+    static void check(Optional<String> refusal) {
+        if (refusal.isPresent()) throw refusal(refusal.get());
+    }
+
+    private static String sentence(Outage outage) {
+        return "%s would be interrupted: %s.".formatted(outage.resource(), outage.because());
+    }
+}

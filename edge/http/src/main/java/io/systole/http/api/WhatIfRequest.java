@@ -1,0 +1,152 @@
+package io.systole.http.api;
+
+import io.systole.cib.document.Element;
+import io.systole.control.plan.PlanReport;
+import io.systole.control.plan.RunPlan;
+import io.systole.control.plan.WhatIf;
+import io.systole.control.request.AvoidResource;
+import io.systole.control.request.CancelMigration;
+import io.systole.control.request.Depend;
+import io.systole.control.request.ManageResource;
+import io.systole.control.request.PinResource;
+import io.systole.control.request.RelocateResource;
+import io.systole.control.request.Request;
+import io.systole.control.request.RestartResource;
+import io.systole.control.request.Separate;
+import io.systole.control.request.StartResource;
+import io.systole.control.request.StopResource;
+import io.systole.control.request.UnpinResource;
+import io.systole.control.text.NameLookup;
+import io.systole.control.view.Snapshot;
+import io.systole.http.feed.FeedSnapshot;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/// Changes and failures that are only supposed.
+///
+/// @param stay           leaves the resources where they are when a drain ends
+/// @param migrate        resources, and the host to which each migrates; an empty one for the best
+/// @param relocate       the same, by stop and start
+/// @param lose           hosts that are lost
+/// @param failMigrations resources whose first live migration fails
+/// @param rollback       the number of a past configuration
+/// @param maintain       the hosts of a maintenance run. It is planned alone
+/// @param resume         the rest of the present maintenance run, likewise
+public record WhatIfRequest(
+        List<String> drain,
+        List<String> undrain,
+        boolean stay,
+        Map<String, String> migrate,
+        Map<String, String> relocate,
+        List<String> start,
+        List<String> stop,
+        List<String> restart,
+        List<String> lose,
+        List<String> failMigrations,
+        List<DependencyChange> depend,
+        List<SeparationChange> separate,
+        Map<String, String> pin,
+        Map<String, String> avoid,
+        List<String> unpin,
+        List<String> cancel,
+        List<String> manage,
+        List<String> unmanage,
+        List<CheckChange> check,
+        Optional<String> rollback,
+        List<String> maintain,
+        boolean resume) {
+
+    public record DependencyChange(String vm, String on, boolean startOnly, boolean remove) {}
+
+    public record SeparationChange(List<String> vms, boolean always, boolean remove) {}
+
+    /// @param spec none to remove the check
+    public record CheckChange(String vm, Optional<String> spec) {}
+
+    /// @param restore makes the request for the number of a past configuration
+    PlanReport answer(FeedSnapshot now, Snapshot cluster, Function<String, Request> restore) {
+        if (resume) return RunPlan.ofRest(cluster).report(cluster);
+        if (!maintain.isEmpty())
+            return RunPlan.of(cluster, NameValidator.hosts(cluster.document(), maintain), false)
+                    .report(cluster);
+        return PlanReport.of(cluster, supposition(now, restore));
+    }
+
+    private WhatIf supposition(FeedSnapshot now, Function<String, Request> restore) {
+        Element document = now.document();
+        var requests = new ArrayList<>(rollback.map(restore).stream().toList());
+        for (DependencyChange it : depend)
+            requests.add(
+                    DependencyRoutes.dependency(
+                            422,
+                            document,
+                            it.vm(),
+                            it.on(),
+                            Depend.Variant.of(it.startOnly(), it.remove())));
+        for (SeparationChange it : separate)
+            requests.add(
+                    DependencyRoutes.separation(
+                            422,
+                            document,
+                            it.vms(),
+                            Separate.Variant.of(it.always(), it.remove())));
+        List<NodeName> drained = NameValidator.hosts(document, drain);
+        if (!drained.isEmpty()) requests.add(new Request.DrainHosts(drained, Optional.empty()));
+        List<NodeName> returning = NameValidator.hosts(document, undrain);
+        if (!returning.isEmpty()) requests.add(new Request.UndrainHosts(returning, stay));
+        requests.addAll(moves(now, migrate, Request.MigrateResource::new));
+        requests.addAll(moves(now, relocate, RelocateResource::new));
+        requests.addAll(changes(document, start, StartResource::new));
+        requests.addAll(changes(document, stop, StopResource::new));
+        requests.addAll(changes(document, restart, RestartResource::new));
+        requests.addAll(moves(now, pin, (vm, host) -> new PinResource(vm, host, Optional.empty())));
+        requests.addAll(
+                moves(now, avoid, (vm, host) -> new AvoidResource(vm, host, Optional.empty())));
+        requests.addAll(changes(document, unpin, UnpinResource::new));
+        requests.addAll(changes(document, cancel, CancelMigration::new));
+        requests.addAll(changes(document, manage, it -> new ManageResource(it, true)));
+        requests.addAll(changes(document, unmanage, it -> new ManageResource(it, false)));
+        for (CheckChange it : check)
+            requests.add(
+                    ServiceCheckRoutes.request(422, now, it.vm(), it.spec(), Optional.empty()));
+        return new WhatIf(
+                List.copyOf(requests),
+                NameValidator.hosts(document, lose),
+                failMigrations.stream().map(resource -> movable(document, resource)).toList());
+    }
+
+    private static List<Request> moves(
+            FeedSnapshot now,
+            Map<String, String> moves,
+            BiFunction<String, NodeName, Request> request) {
+        return moves.entrySet().stream()
+                .map(move -> {
+                    String vm = movable(now.document(), move.getKey());
+                    return move.getValue().isEmpty()
+                            ? ResourceRoutes.toBestHost(now, vm, host -> request.apply(vm, host))
+                            : request.apply(
+                                    vm,
+                                    NameValidator.hosts(now.document(), List.of(move.getValue()))
+                                            .getFirst());
+                })
+                .toList();
+    }
+
+    private static String movable(Element document, String resource) {
+        return NameValidator.name(422, "VM", resource, NameLookup.movable(document));
+    }
+
+    private static List<Request> changes(
+            Element document, List<String> resources, Function<String, Request> request) {
+        List<String> known = NameLookup.startable(document);
+        return resources.stream()
+                .map(resource ->
+                        request.apply(NameValidator.name(422, "resource", resource, known)))
+                .toList();
+    }
+}

@@ -1,0 +1,25 @@
+package io.systole.http.client;
+
+import io.systole.control.report.LeftoverDomain;
+import java.time.Duration;
+import java.util.List;
+
+/// The `troubles` of a server's state, which is fetched only now and then.
+final class RemoteLeftovers {
+    private static final long PAUSE = Duration.ofSeconds(5).toNanos();
+
+    private List<LeftoverDomain> troubles = List.of();
+    private long askedAt = System.nanoTime() - PAUSE;
+
+    synchronized List<LeftoverDomain> of(RemoteServer server) {
+        record State(List<LeftoverDomain> troubles) {}
+        if (System.nanoTime() - askedAt < PAUSE) return troubles;
+        try {
+            troubles = server.get("/v1/state", State.class).troubles();
+        } catch (RemoteException failure) {
+            // A command that waits outlasts a restart of the server.
+        }
+        askedAt = System.nanoTime();
+        return troubles;
+    }
+}

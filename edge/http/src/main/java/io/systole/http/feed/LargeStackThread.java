@@ -1,0 +1,21 @@
+package io.systole.http.feed;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// Threads for the scheduler, which recurses along the dependencies of a cluster.
+public final class LargeStackThread {
+    private static final long STACK = 64L << 20;
+
+    private LargeStackThread() {}
+
+    public static Thread of(String name, Runnable work) {
+        return Thread.ofPlatform().name(name).daemon().stackSize(STACK).unstarted(work);
+    }
+
+    static <T> T call(Supplier<T> question) {
+        var answer = new CompletableFuture<T>();
+        of("scheduler", () -> answer.completeAsync(question, Runnable::run)).start();
+        return answer.join();
+    }
+}

@@ -1,0 +1,32 @@
+package io.systole.pacemaker.archive;
+
+/// The kinds of saved documents. Each is numbered by itself, and begins again when its limit is reached.
+public enum InputSeries {
+    /// An ordinary decision.
+    INPUT("pe-input", 4000),
+    /// A node is to be fenced, or the configuration has warnings.
+    WARNING("pe-warn", 5000),
+    /// The configuration has errors, or Systole failed on it. That may last, so these must not fill the disk either.
+    ERROR("pe-error", 5000);
+
+    private final String prefix;
+    private final int usualLimit;
+
+    InputSeries(String prefix, int usualLimit) {
+        this.prefix = prefix;
+        this.usualLimit = usualLimit;
+    }
+
+    String prefix() {
+        return prefix;
+    }
+
+    /// The cluster option that limits how many are kept.
+    public String option() {
+        return prefix + "-series-max";
+    }
+
+    public int usualLimit() {
+        return usualLimit;
+    }
+}

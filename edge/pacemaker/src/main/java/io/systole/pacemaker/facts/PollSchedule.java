@@ -1,0 +1,49 @@
+package io.systole.pacemaker.facts;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/// When a look is due: at once on request, often for a while after an alert, otherwise every half minute.
+final class PollSchedule {
+    private static final Duration AT_REST = Duration.ofSeconds(30);
+    private static final Duration ALERT = Duration.ofSeconds(20);
+
+    /// On a slow host a pause is at least so many times as long as a look.
+    private static final int RESTRAINT = 4;
+
+    private final Duration whileAlert;
+    private Instant alerted = Instant.EPOCH;
+    private Instant looked = Instant.EPOCH;
+    private boolean isRequested;
+    private Duration took = Duration.ZERO;
+
+    PollSchedule(Duration whileAlert) {
+        this.whileAlert = whileAlert;
+    }
+
+    void request() {
+        isRequested = true;
+    }
+
+    void alert(Instant now) {
+        alerted = now;
+    }
+
+    /// A request that comes after this call gets a further look.
+    boolean takeTurn(Instant now) {
+        // The clock may have been set back.
+        Duration since = Duration.between(looked, now).abs();
+        boolean isAlert = Duration.between(alerted, now).abs().compareTo(ALERT) < 0;
+        boolean isWanted = isRequested || (isAlert && since.compareTo(whileAlert) >= 0);
+        boolean isDue =
+                since.compareTo(AT_REST) >= 0
+                        || (isWanted && since.compareTo(took.multipliedBy(RESTRAINT)) >= 0);
+        if (isDue) isRequested = false;
+        return isDue;
+    }
+
+    void looked(Instant began, Instant ended) {
+        looked = ended;
+        took = Duration.between(began, ended);
+    }
+}

@@ -1,0 +1,44 @@
+package io.systole.pacemaker.handover;
+
+import io.systole.control.comparison.ComparisonText;
+import io.systole.control.comparison.PlanComparison;
+import io.systole.control.comparison.PlanDifference;
+import java.util.List;
+
+/// What would happen to the cluster if another scheduler or policy decided.
+sealed interface HandoverForecast {
+    record Compared(PlanSource before, PlanSource after, PlanComparison comparison)
+            implements HandoverForecast {}
+
+    /// The one that is to decide has no plan for this cluster.
+    record NoPlan(PlanSource after, String problem) implements HandoverForecast {}
+
+    default boolean needsConsent() {
+        return switch (this) {
+            case Compared it -> it.comparison().disturbs();
+            case NoPlan _ -> true;
+        };
+    }
+
+    /// Whether both are known to plan the same.
+    default boolean isSame() {
+        return this instanceof Compared it && it.comparison().differences().isEmpty();
+    }
+
+    default List<PlanDifference> differences() {
+        return switch (this) {
+            case Compared it -> it.comparison().differences();
+            case NoPlan _ -> List.of();
+        };
+    }
+
+    default String text() {
+        return switch (this) {
+            case Compared(var before, var after, var comparison) ->
+                    ComparisonText.render(comparison, before.name(), after.name());
+            case NoPlan(var after, var problem) ->
+                    "What would happen is not known, because %s can't plan for this cluster: %s"
+                            .formatted(after.name(), problem);
+        };
+    }
+}

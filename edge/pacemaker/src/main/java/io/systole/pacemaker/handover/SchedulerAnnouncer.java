@@ -1,0 +1,62 @@
+package io.systole.pacemaker.handover;
+
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// Tells the cluster that Systole is the scheduler of this host, as long as this process runs.
+///
+/// The attribute is private: it lives in the memory of Pacemaker's attribute daemons only, changes no document, and so causes no
+/// decision. It is gone when the host leaves the cluster, and also when the attribute daemon has died; so it is repeated.
+public final class SchedulerAnnouncer {
+    /// A daemon that can't serve has ended by then.
+    private static final Duration START = Duration.ofMillis(300);
+
+    private static final Duration REPETITION = Duration.ofMinutes(1);
+
+    /// While Pacemaker starts, its attribute daemon may not answer yet.
+    private static final Duration NEXT_ATTEMPT = Duration.ofSeconds(1);
+
+    private static final int FAILURES_UNTIL_LOGGED = 30;
+
+    private final PacemakerTools cluster;
+    private final String version;
+    private final Consumer<String> log;
+    private int failures;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    task -> Thread.ofPlatform().daemon().name("announcement").unstarted(task));
+
+    private SchedulerAnnouncer(PacemakerTools cluster, String version, Consumer<String> log) {
+        this.log = log;
+        this.cluster = cluster;
+        this.version = version;
+    }
+
+    public static void begin(PacemakerTools cluster, String version, Consumer<String> log) {
+        var announcement = new SchedulerAnnouncer(cluster, version, log);
+        announcement.in(START);
+    }
+
+    private void in(Duration delay) {
+        var _ = timer.schedule(this::announce, delay.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void announce() {
+        try {
+            cluster.setPrivateAttribute(Handover.ATTRIBUTE, version);
+            failures = 0;
+            in(REPETITION);
+        } catch (ToolException failure) {
+            if (++failures == FAILURES_UNTIL_LOGGED)
+                log.accept(
+                        "Systole can't announce itself, so `systole scheduler status` may name Pacemaker's own scheduler for this host: "
+                                + failure.getMessage());
+            in(NEXT_ATTEMPT);
+        }
+    }
+}

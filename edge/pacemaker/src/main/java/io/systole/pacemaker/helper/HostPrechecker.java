@@ -1,0 +1,153 @@
+package io.systole.pacemaker.helper;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.facts.DefinitionPrecheck;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.migration.PrecheckResult.Found;
+import io.systole.control.report.MissedPrecheck;
+import io.systole.control.report.VmFinding;
+import io.systole.control.report.VmFinding.Kind;
+import io.systole.control.vm.DefinitionRisks;
+import io.systole.control.vm.StorageResources;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Checks what this host has and lacks for the cluster's VMs. To be used for one request.
+final class HostPrechecker {
+    private final ConfiguredVms cluster;
+    private final LocalDefinitions definitions;
+    private final LibvirtGuests guests;
+    private final Path root;
+    private final LocalFiles files;
+    private final StorageResources.OnHost storage;
+
+    /// The files in `/etc/xen/auto`, by their domains.
+    private final Map<String, Path> xenAutostarts = new HashMap<>();
+
+    HostPrechecker(
+            ConfiguredVms cluster, LocalDefinitions definitions, LibvirtGuests guests, Path root) {
+        this.cluster = cluster;
+        this.definitions = definitions;
+        this.guests = guests;
+        this.root = root;
+        this.files = new LocalFiles(root);
+        this.storage = cluster.storage.on(files::locate);
+    }
+
+    /// @param running those that run here
+    List<PrecheckResult> check(List<Guest> vms, Set<String> running, Programs programs)
+            throws IOException {
+        var results = new ArrayList<PrecheckResult>();
+        if (vms.stream().anyMatch(Guest::isXen)) {
+            findXenAutostarts(programs);
+            if (isActive("xendomains") && !isLimitedToAutostarts())
+                results.add(new Found(VmFinding.ALL, Kind.GUEST_SERVICE, "xendomains"));
+        }
+        if (!vms.stream().allMatch(Guest::isXen) && isActive("libvirt-guests"))
+            results.add(new Found(VmFinding.ALL, Kind.GUEST_SERVICE, "libvirt-guests"));
+        for (Guest vm : vms)
+            try {
+                results.addAll(check(vm, running.contains(vm.resource())));
+            } catch (IOException | UncheckedIOException | InvalidPathException unreadable) {
+                results.add(
+                        PrecheckResult.Unchecked.of(
+                                vm.resource(),
+                                MissedPrecheck.Reason.FILES,
+                                HelperService.cause(unreadable)));
+            }
+        return results;
+    }
+
+    private List<PrecheckResult> check(Guest vm, boolean isRunning) throws IOException {
+        Optional<LocalDefinitions.Entry> copy = definitions.of(vm);
+        if (copy.isEmpty()) return List.of(DefinitionPrecheck.missing(vm));
+        String id = vm.resource();
+        String domain = LocalDefinitions.domain(vm, copy.get());
+        var results = new ArrayList<>(copy.get().check().run(vm, files));
+        Path autostart =
+                vm.isXen()
+                        ? xenAutostarts.get(domain)
+                        : root.resolve("etc/libvirt/qemu/autostart/" + domain + ".xml");
+        if (autostart != null && Files.exists(autostart))
+            results.add(new PrecheckResult.Autostarts(id, autostart.toString()));
+        Path libvirt = root.resolve("var/lib/libvirt/qemu");
+        if (Files.exists(libvirt.resolve("save/" + domain + ".save")))
+            results.add(new Found(id, Kind.SAVED_IMAGE, domain));
+        if (isRunning && !list(libvirt.resolve("snapshot/" + domain)).isEmpty())
+            results.add(new Found(id, Kind.SNAPSHOTS, domain));
+        copy.get()
+                .check()
+                .definition()
+                .ifPresent(definition -> {
+                    var risks = new DefinitionRisks(id, definition, storage);
+                    if (isRunning) results.addAll(risks.ofRunning(it -> cluster.needs(id, it)));
+                    results.addAll(
+                            risks.ofState(
+                                    guests.last(domain)
+                                            .filter(_ -> isRunning)
+                                            .map(LibvirtGuests.RunningDomain::xml)
+                                            .orElse(definition)));
+                });
+        return results;
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) return List.of();
+        try (var entries = Files.list(directory)) {
+            return entries.sorted().toList();
+        }
+    }
+
+    private void findXenAutostarts(Programs programs) throws IOException {
+        List<Path> links = list(root.resolve("etc/xen/auto"));
+        if (links.isEmpty() || isXendomainsDisabled(programs)) return;
+        for (Path link : links)
+            definitions
+                    .read(link.toString(), Definition.Kind.XEN)
+                    .ifPresent(it -> xenAutostarts.put(it.check().domain(), link));
+    }
+
+    private static boolean isXendomainsDisabled(Programs programs) {
+        try {
+            return programs.run(
+                            Duration.ofSeconds(5), List.of("systemctl", "is-enabled", "xendomains"))
+                    .output()
+                    .matches("disabled|masked.*");
+        } catch (ToolException withoutSystemd) {
+            return false;
+        }
+    }
+
+    /// systemd has such a link for each active unit.
+    private boolean isActive(String service) {
+        return Files.exists(
+                root.resolve("run/systemd/units/invocation:" + service + ".service"),
+                LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private boolean isLimitedToAutostarts() throws IOException {
+        for (String name : List.of("etc/default/xendomains", "etc/sysconfig/xendomains"))
+            if (Files.exists(root.resolve(name))
+                    && new String(Files.readAllBytes(root.resolve(name)), UTF_8)
+                            .lines()
+                            .anyMatch(it -> it.matches("XENDOMAINS_AUTO_ONLY=[\"']?true.*")))
+                return true;
+        return false;
+    }
+}

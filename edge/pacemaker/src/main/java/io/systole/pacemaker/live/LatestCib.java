@@ -1,0 +1,66 @@
+package io.systole.pacemaker.live;
+
+import io.systole.cib.document.Element;
+import io.systole.pacemaker.tools.ToolException;
+import io.systole.pacemaker.watch.CibWatch;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The newest document, for threads that need one to come.
+final class LatestCib {
+    private @Nullable Element document;
+
+    synchronized void set(Element newest) {
+        document = newest;
+        notifyAll();
+    }
+
+    synchronized Optional<Element> get() {
+        return Optional.ofNullable(document);
+    }
+
+    /// Waits for a document; empty if there is none such when the time is up.
+    synchronized Optional<Element> await(Predicate<Element> which, Duration patience) {
+        long end = System.nanoTime() + patience.toNanos();
+        while (true) {
+            if (document != null && which.test(document)) return Optional.of(document);
+            long left = end - System.nanoTime();
+            if (left <= 0) return Optional.empty();
+            try {
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            } catch (InterruptedException ended) {
+                Thread.currentThread().interrupt();
+                return Optional.empty();
+            }
+        }
+    }
+
+    /// @param usual   how long a CIB manager that is not there is waited for
+    /// @param longest the same for one that is there, but slow
+    void awaitFirst(CibWatch watch, Duration usual, Duration longest) throws ToolException {
+        for (long round = 0; round < longest.dividedBy(usual); round++) {
+            if (await(_ -> true, usual).isPresent()) return;
+            if (watch.manager() != CibWatch.Manager.PRESENT) break;
+        }
+        String problem = watch.problem().orElse("it returns no CIB");
+        throw switch (watch.manager()) {
+            case PRESENT ->
+                    new ToolException(
+                            ToolException.Reason.TIMEOUT,
+                            "Pacemaker runs on this host, but has not answered in time. Look at the host's load, or ask on another host.");
+            case UNREADABLE ->
+                    new ToolException(
+                            ToolException.Reason.FAILED,
+                            "Pacemaker runs on this host, but Systole can't read its CIB (crm_mon shows the cluster): "
+                                    + problem);
+            case ABSENT ->
+                    new ToolException(
+                            ToolException.Reason.NO_CLUSTER,
+                            "No cluster answers on this host: %s. Is Pacemaker running (systemctl status pacemaker)? Only root and members of the group haclient may ask it."
+                                    .formatted(problem));
+        };
+    }
+}

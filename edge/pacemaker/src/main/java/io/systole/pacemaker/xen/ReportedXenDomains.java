@@ -1,0 +1,47 @@
+package io.systole.pacemaker.xen;
+
+import io.systole.cib.document.Element;
+import io.systole.control.report.LeftoverDomain;
+import io.systole.control.xen.XenDomainReport;
+import io.systole.control.xen.XenProblems;
+import io.systole.control.xen.XenResources;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+
+/// What the hosts report about their domains. To be used by any thread, however often.
+public final class ReportedXenDomains {
+    private final PacemakerTools tools;
+    private final InstantSource clock;
+    private final XenPollSchedule schedule = new XenPollSchedule();
+    private List<XenDomainReport> reported = List.of();
+    private List<LeftoverDomain> troubles = List.of();
+
+    public ReportedXenDomains(PacemakerTools tools, InstantSource clock) {
+        this.tools = tools;
+        this.clock = clock;
+    }
+
+    public synchronized List<LeftoverDomain> troubles(Element document) {
+        Instant now = clock.instant();
+        if (!schedule.isDue(document, now)) return troubles;
+        reported = ask(now);
+        troubles =
+                reported.isEmpty()
+                        ? List.of()
+                        : XenProblems.of(reported, new XenResources(document, now));
+        schedule.looked(now, clock.instant(), reported);
+        return troubles;
+    }
+
+    private List<XenDomainReport> ask(Instant now) {
+        try {
+            return XenReportFormat.read(tools.attribute(XenReportFormat.ATTRIBUTE), now);
+        } catch (ToolException unknown) {
+            // No answer is no all-clear. `Cluster.failures` reports the error.
+            return reported;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.systole.pacemaker.xen;
+
+import io.systole.cib.document.Element;
+import io.systole.control.xen.XenDomainReport;
+import io.systole.control.xen.XenResources;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/// When to ask about Xen's domains: often after a failed migration and while the answers change, else seldom; never without Xen.
+final class XenPollSchedule {
+    private static final Duration ALERT = Duration.ofMinutes(1);
+    private static final Duration WHILE_ALERT = Duration.ofSeconds(1);
+    private static final Duration WHILE_TROUBLE_LASTS = Duration.ofSeconds(10);
+    private static final Duration AT_REST = Duration.ofMinutes(1);
+
+    /// On a slow host a pause is so many times as long as a look.
+    private static final int RESTRAINT = 3;
+
+    private Element seen = Element.of("cib");
+    private boolean hasXen;
+    private List<String> failures = List.of();
+    private List<XenDomainReport> known = List.of();
+    private Instant alertUntil = Instant.EPOCH;
+    private Instant looked = Instant.EPOCH;
+    private Duration took = Duration.ZERO;
+
+    boolean isDue(Element document, Instant now) {
+        if (document != seen) read(document, now);
+        if (isIdle()) return false;
+        Duration since = Duration.between(looked, now);
+        // The clock may have been set back.
+        if (since.isNegative() || since.compareTo(AT_REST) >= 0) return true;
+        if (since.compareTo(took.multipliedBy(RESTRAINT)) < 0) return false;
+        if (now.isBefore(alertUntil)) return since.compareTo(WHILE_ALERT) >= 0;
+        return !known.isEmpty() && since.compareTo(WHILE_TROUBLE_LASTS) >= 0;
+    }
+
+    /// There is nothing to look for.
+    boolean isIdle() {
+        return !hasXen && known.isEmpty();
+    }
+
+    private void read(Element document, Instant now) {
+        seen = document;
+        hasXen = XenResources.areIn(document);
+        List<String> present = hasXen ? XenResources.failedMigrations(document) : List.of();
+        if (!failures.containsAll(present)) alertUntil = now.plus(ALERT);
+        failures = present;
+    }
+
+    void looked(Instant began, Instant ended, List<XenDomainReport> found) {
+        if (!found.equals(known)) alertUntil = ended.plus(ALERT);
+        known = found;
+        looked = ended;
+        took = Duration.between(began, ended);
+    }
+}

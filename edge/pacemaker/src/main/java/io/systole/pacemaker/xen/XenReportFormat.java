@@ -1,0 +1,79 @@
+package io.systole.pacemaker.xen;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.control.xen.XenDomain;
+import io.systole.control.xen.XenDomainReport;
+import io.systole.model.NodeName;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The sightings of a host in a private node attribute: `1798171200 vm1 vm1--incoming 7 PAUSED false 5f3a-in-7,…`.
+final class XenReportFormat {
+    static final String ATTRIBUTE = "systole-xen";
+
+    /// The attribute outlives a `systoled` that has ended.
+    private static final Duration MAX_AGE = Duration.ofMinutes(5);
+
+    private static final int BEFORE_MARKS = 6;
+
+    private XenReportFormat() {}
+
+    /// The same within a minute.
+    static String write(List<XenDomainReport> sightings, Instant now) {
+        long time = now.truncatedTo(ChronoUnit.MINUTES).getEpochSecond();
+        return sightings.stream()
+                .map(it -> time + " " + write(it))
+                .collect(Collectors.joining(","));
+    }
+
+    private static String write(XenDomainReport sighting) {
+        XenDomain domain = sighting.domain();
+        return "%s %s %s %s %s %s"
+                .formatted(
+                        sighting.resource(),
+                        URLEncoder.encode(domain.name(), UTF_8),
+                        domain.id(),
+                        domain.state(),
+                        domain.isSent(),
+                        String.join(" ", sighting.marks()))
+                .strip();
+    }
+
+    /// What isn't understood is left out: another version may have written it.
+    static List<XenDomainReport> read(Map<String, String> byHost, Instant now) {
+        var sightings = new ArrayList<XenDomainReport>();
+        byHost.forEach((host, text) -> {
+            for (String each : text.split(",", -1))
+                read(new NodeName(host), List.of(each.split(" ")), now).ifPresent(sightings::add);
+        });
+        return sightings;
+    }
+
+    private static Optional<XenDomainReport> read(NodeName host, List<String> words, Instant now) {
+        if (words.size() < BEFORE_MARKS) return Optional.empty();
+        try {
+            if (Long.parseLong(words.get(0)) < now.minus(MAX_AGE).getEpochSecond())
+                return Optional.empty();
+            var domain =
+                    new XenDomain(
+                            URLDecoder.decode(words.get(2), UTF_8),
+                            Integer.parseInt(words.get(3)),
+                            XenDomain.State.valueOf(words.get(4)),
+                            !words.get(5).equals("false"));
+            return Optional.of(
+                    new XenDomainReport(
+                            host, words.get(1), domain, words.subList(BEFORE_MARKS, words.size())));
+        } catch (IllegalArgumentException unknown) {
+            return Optional.empty();
+        }
+    }
+}

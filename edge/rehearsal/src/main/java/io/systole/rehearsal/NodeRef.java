@@ -1,6 +1,0 @@
-package io.systole.rehearsal;
-
-import io.systole.model.NodeName;
-
-/// A node as `node_state` identifies it.
-record NodeRef(NodeName name, String id) {}

@@ -1,0 +1,178 @@
+package io.systole.simulated;
+
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// What really runs on which host; the cluster may believe something else.
+///
+/// A copy that waits for a live migration to complete is paused, and does not count as running.
+public final class ActualResources {
+    private sealed interface Copy {
+        record Running(Role role, String guest) implements Copy {}
+
+        record Paused() implements Copy {}
+    }
+
+    private static final class Measure {
+        int starts;
+        int migrations;
+        int stops;
+        int crashes;
+        int twice;
+        int outages;
+        Duration interrupted = Duration.ZERO;
+        @Nullable Instant downSince;
+
+        void down(Instant at) {
+            outages++;
+            downSince = at;
+        }
+
+        void up(Instant at) {
+            if (downSince != null) interrupted = interrupted.plus(Duration.between(downSince, at));
+            downSince = null;
+        }
+    }
+
+    private final Set<String> single;
+    private final Map<String, Map<NodeName, Copy>> copies = new LinkedHashMap<>();
+    private final Map<String, Measure> measures = new LinkedHashMap<>();
+
+    private final Runnable changed;
+
+    /// @param single  resources of which only one copy may run
+    /// @param changed called before a copy begins, ends or moves
+    ActualResources(Set<String> single, Runnable changed) {
+        this.changed = changed;
+        this.single = Set.copyOf(single);
+    }
+
+    public boolean runs(String resource, NodeName host) {
+        return copies(resource).get(host) instanceof Copy.Running;
+    }
+
+    public Role role(String resource, NodeName host) {
+        return copies(resource).get(host) instanceof Copy.Running(var role, _)
+                ? role
+                : Role.STOPPED;
+    }
+
+    /// Whether an agent finds the resource there: agents report a paused copy as running.
+    public boolean isThere(String resource, NodeName host) {
+        return copies(resource).containsKey(host);
+    }
+
+    /// Whether what runs there was started with parameters that name another guest.
+    boolean runsOtherThan(String guest, String resource, NodeName host) {
+        return copies(resource).get(host) instanceof Copy.Running running
+                && !running.guest().equals(guest);
+    }
+
+    public List<NodeName> hosts(String resource) {
+        return copies(resource).keySet().stream().filter(host -> runs(resource, host)).toList();
+    }
+
+    public Optional<NodeName> host(String resource) {
+        return hosts(resource).stream().findFirst();
+    }
+
+    public List<String> on(NodeName host) {
+        return copies.keySet().stream().filter(resource -> runs(resource, host)).toList();
+    }
+
+    public ResourceCounters measured(String resource, Instant now) {
+        Measure measure = measure(resource);
+        Duration open =
+                measure.downSince == null
+                        ? Duration.ZERO
+                        : Duration.between(measure.downSince, now);
+        return new ResourceCounters(
+                measure.starts,
+                measure.migrations,
+                measure.stops,
+                measure.crashes,
+                measure.twice,
+                measure.outages,
+                measure.interrupted.plus(open));
+    }
+
+    // ---- Changes.
+
+    /// A former guest that was never stopped counts as running twice.
+    void start(String resource, String guest, NodeName host, Instant at) {
+        changed.run();
+        if (runsOtherThan(guest, resource, host)) measure(resource).twice++;
+        else if (runs(resource, host)) return;
+        copies(resource).put(host, new Copy.Running(Role.STARTED, guest));
+        Measure measure = measure(resource);
+        measure.starts++;
+        measure.up(at);
+        if (single.contains(resource) && hosts(resource).size() > 1) measure.twice++;
+    }
+
+    /// A further copy of the same guest. It does not count as a start of the cluster.
+    void startByHand(String resource, String guest, NodeName host, Instant at) {
+        changed.run();
+        copies(resource).put(host, new Copy.Running(Role.STARTED, guest));
+        measure(resource).up(at);
+    }
+
+    void setRole(String resource, NodeName host, Role role) {
+        if (copies(resource).get(host) instanceof Copy.Running running)
+            copies(resource).put(host, new Copy.Running(role, running.guest()));
+    }
+
+    void stop(String resource, NodeName host, Instant at) {
+        changed.run();
+        if (!(copies(resource).remove(host) instanceof Copy.Running)) return;
+        Measure measure = measure(resource);
+        measure.stops++;
+        if (hosts(resource).isEmpty()) measure.down(at);
+    }
+
+    void crash(String resource, NodeName host, Instant at) {
+        changed.run();
+        if (!(copies(resource).remove(host) instanceof Copy.Running)) return;
+        Measure measure = measure(resource);
+        measure.crashes++;
+        if (hosts(resource).isEmpty()) measure.down(at);
+    }
+
+    void losePower(NodeName host, Instant at) {
+        for (String resource : List.copyOf(copies.keySet())) crash(resource, host, at);
+    }
+
+    void addPausedCopy(String resource, NodeName target) {
+        copies(resource).putIfAbsent(target, new Copy.Paused());
+    }
+
+    void removePausedCopy(String resource, NodeName target) {
+        if (copies(resource).get(target) instanceof Copy.Paused) copies(resource).remove(target);
+    }
+
+    /// The resource continues on the target without interruption.
+    void migrate(String resource, NodeName source, NodeName target) {
+        changed.run();
+        Copy running = copies(resource).remove(source);
+        if (!(running instanceof Copy.Running))
+            throw new IllegalStateException(resource + " does not run on " + source);
+        copies(resource).put(target, running);
+        measure(resource).migrations++;
+    }
+
+    private Map<NodeName, Copy> copies(String resource) {
+        return copies.computeIfAbsent(resource, _ -> new LinkedHashMap<>());
+    }
+
+    private Measure measure(String resource) {
+        return measures.computeIfAbsent(resource, _ -> new Measure());
+    }
+}

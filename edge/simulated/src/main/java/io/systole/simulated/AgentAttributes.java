@@ -1,0 +1,65 @@
+package io.systole.simulated;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.model.InstanceName;
+import io.systole.model.NodeName;
+import io.systole.simulator.NodeRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The transient attributes that agents set: promotion scores, node health, and what rules test, such as `pingd`. A host has those
+/// of the original CIB whenever it is up.
+final class AgentAttributes {
+    static final String SCORE = "master-";
+
+    private final Element original;
+    private final Set<String> names;
+
+    AgentAttributes(Element original) {
+        this.original = original;
+        this.names =
+                original.children("configuration")
+                        .flatMap(Element::everything)
+                        .flatMap(it ->
+                                it
+                                        .attribute(
+                                                it.is("expression")
+                                                        ? "attribute"
+                                                        : "score-attribute")
+                                        .stream())
+                        .collect(Collectors.toSet());
+    }
+
+    /// Sets the attributes of a node that has joined.
+    void restore(NodeName host, NodeRecord state) {
+        for (Element pair : of(host))
+            state.setAttribute(pair.attribute("name", ""), pair.attribute("value", ""));
+    }
+
+    private List<Element> of(NodeName host) {
+        return CibValues.nodeState(original, host).stream()
+                .flatMap(state -> state.children("transient_attributes"))
+                .flatMap(Element::everything)
+                .filter(it -> it.is("nvpair") && isKept(it.attribute("name", "")))
+                .toList();
+    }
+
+    private boolean isKept(String name) {
+        return names.contains(name) || name.startsWith(SCORE) || name.startsWith("#health");
+    }
+
+    /// The promotion score that a started agent sets: none if the original CIB shows what it decides on that host.
+    Optional<String> promotionScore(NodeName host, String resource) {
+        boolean isKnown =
+                CibValues.isOnline(original, host)
+                        && original.everything()
+                                .anyMatch(it ->
+                                        it.is("nvpair")
+                                                && InstanceName.base(it.attribute("name", ""))
+                                                        .equals(SCORE + resource));
+        return isKnown ? Optional.empty() : Optional.of("10");
+    }
+}

@@ -1,0 +1,72 @@
+package io.systole.simulated;
+
+import io.systole.control.workflow.ServiceCheck;
+import io.systole.model.AgentName;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import io.systole.scheduler.migrationhistory.ServiceWait;
+import io.systole.transition.Step;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// One call of a resource agent.
+///
+/// @param resource the id in the histories: instances of an anonymous clone share one
+/// @param guest    what the parameters of a VM name; empty for other resources
+/// @param valid    whether the agent accepts the parameters
+/// @param level    the check level of a monitor
+/// @param options  the `migrate_options` of a VM
+/// @param partner  the target of `migrate_to`, the source of `migrate_from`
+/// @param hasScript whether the agent runs the packaged script for checks. That of Xen doesn't in `migrate_from`
+/// @param waitsInBackground whether that script may end a start before the service answers
+public record AgentCall(
+        String resource,
+        String guest,
+        boolean valid,
+        TaskName action,
+        boolean recurs,
+        int level,
+        Optional<NodeName> partner,
+        String options,
+        Duration timeout,
+        boolean hasScript,
+        boolean waitsInBackground) {
+    private static final int DEFAULT_TIMEOUT = 20_000;
+
+    static AgentCall of(Step step) {
+        String partner =
+                step.operation().equals(Task.MIGRATE_FROM) ? "migrate_source" : "migrate_target";
+        var resource = step.resource().orElseThrow();
+        var agent = new AgentName(resource.standard(), resource.provider(), resource.type());
+        return new AgentCall(
+                resource.id(),
+                agent.guest(step.attributes()).orElse(""),
+                isValid(step),
+                step.operation(),
+                step.intervalMillis() > 0,
+                LenientParser.atLeast(step.attributes().getOrDefault("OCF_CHECK_LEVEL", "0"), 0),
+                step.meta(partner).map(NodeName::new),
+                step.attributes().getOrDefault("migrate_options", ""),
+                Duration.ofMillis(
+                        step.meta("timeout")
+                                .map(text -> LenientParser.atLeast(text, 1))
+                                .orElse(DEFAULT_TIMEOUT)),
+                ServiceCheck.scripts(step.attributes()).contains(ServiceCheck.SCRIPT)
+                        && !(agent.type().equals("Xen")
+                                && step.operation().equals(Task.MIGRATE_FROM)),
+                step.meta(ServiceWait.META.replace('-', '_')).isPresent());
+    }
+
+    /// `VirtualDomain` takes no units in these.
+    private static boolean isValid(Step step) {
+        return Stream.of("migration_speed", "migration_downtime")
+                .allMatch(name -> step.attributes().getOrDefault(name, "0").matches("[0-9]+"));
+    }
+
+    public boolean is(Task task) {
+        return action.equals(task);
+    }
+}

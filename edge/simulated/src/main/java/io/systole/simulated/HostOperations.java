@@ -1,0 +1,264 @@
+package io.systole.simulated;
+
+import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.TransitionKey;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.CibValues;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.model.OperationKey;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.observe.ConfiguredResources;
+import io.systole.scheduler.observe.UnconfirmedFailureState;
+import io.systole.simulator.AgentResult;
+import io.systole.simulator.NodeRecord;
+import io.systole.simulator.RecordedOperation;
+import io.systole.transition.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/// Runs operations on the hosts and writes their results into the document.
+final class HostOperations {
+    private final Function<NodeName, SimulatedHost> hosts;
+    private final SimulatedCibManager document;
+    private final SimulatedTime time;
+    private final ConfiguredResources resources;
+    private final AgentAttributes attributes;
+    private boolean hasAskedAgain;
+
+    HostOperations(
+            Function<NodeName, SimulatedHost> hosts,
+            SimulatedCibManager document,
+            SimulatedTime time,
+            ConfiguredResources resources,
+            AgentAttributes attributes) {
+        this.attributes = attributes;
+        this.hosts = hosts;
+        this.document = document;
+        this.time = time;
+        this.resources = resources;
+    }
+
+    /// @param controller is notified when the step ends, and when a recurring monitor started by it fails later
+    void perform(
+            NodeName performer, TransitionKey key, Step planned, SimulatedController controller) {
+        SimulatedHost host = hosts.apply(performer);
+        Step step = host.memory().appliedTo(name(planned), planned);
+        NodeRef node =
+                step.router().isEmpty()
+                        ? document.node(performer)
+                        : new NodeRef(
+                                new NodeName(step.target().orElseThrow().name()),
+                                step.target().orElseThrow().id());
+        if (!host.isUp()) return; // The controller will notice its loss.
+        boolean isAgentCall =
+                !step.operation().equals(Task.CANCEL) && !step.operation().equals(Task.DELETE);
+        if (!isAgentCall) {
+            if (step.operation().equals(Task.DELETE) && step.router().isEmpty())
+                host.forget(name(step));
+            if (step.operation().equals(Task.CANCEL))
+                host.cancelMonitor(name(step), Duration.ofMillis(step.intervalMillis()));
+            time.after(
+                    Duration.ofMillis(100),
+                    () ->
+                            record(
+                                    node,
+                                    key,
+                                    step,
+                                    AgentResult.atOnce(key.expectedExitCode(), "", time.now()),
+                                    controller));
+            return;
+        }
+        hasAskedAgain |= step.secondOpinion().isPresent();
+        AgentCall call = AgentCall.of(step);
+        if (step.meta("record_pending").map(LenientParser::isTrue).orElse(true))
+            write(node, key, step, AgentResult.pending(time.now()));
+        if (step.intervalMillis() > 0)
+            host.cancelMonitor(name(step), Duration.ofMillis(step.intervalMillis()));
+        var delay =
+                Duration.ofMillis(LenientParser.atLeast(step.meta("start_delay").orElse("0"), 0));
+        host.call(
+                call,
+                delay,
+                result -> {
+                    if (result.isAsExpected(key.expectedExitCode()))
+                        host.memory().remember(name(step), step);
+                    long number = document.nextCall(node);
+                    if (step.intervalMillis() > 0)
+                        host.monitor(
+                                call,
+                                Duration.ofMillis(step.intervalMillis()),
+                                result,
+                                later -> recordMonitor(node, key, step, number, later, controller));
+                    record(node, key, step, result, controller);
+                });
+    }
+
+    private void record(
+            NodeRef node,
+            TransitionKey key,
+            Step step,
+            AgentResult result,
+            SimulatedController controller) {
+        boolean worked =
+                result.isAsExpected(key.expectedExitCode()) || step.operation().equals(Task.NOTIFY);
+        write(node, key, step, result);
+        if (worked) {
+            setPromotionScore(node, step);
+            connect(step);
+        } else if (!step.meta("on_fail").orElse("").equals("ignore")) countFailure(node, step);
+        controller.ended(key, step, worked);
+    }
+
+    private void write(NodeRef node, TransitionKey key, Step step, AgentResult result) {
+        write(node, key, step, document.nextCall(node), result);
+    }
+
+    private void write(NodeRef node, TransitionKey key, Step step, long call, AgentResult result) {
+        var operation = RecordedOperation.of(step);
+        var history = operation.emptyHistory();
+        switch (step.operation()) {
+            case Task.CANCEL ->
+                    document.change(node, it -> it.removeEntry(history, cancelled(step)));
+            case Task.DELETE -> document.change(node, it -> it.removeHistory(name(step)));
+            default -> {
+                var entries = operation.entries(node.name().value(), key, call, result);
+                remember(node, step, entries, key, result);
+                document.change(node, it -> it.replaceEntries(history, entries));
+            }
+        }
+    }
+
+    private void remember(
+            NodeRef node, Step step, List<Element> entries, TransitionKey key, AgentResult result) {
+        boolean worked = result.isAsExpected(key.expectedExitCode());
+        boolean isKept =
+                step.router().isEmpty()
+                        && result.status() != ExecutionStatus.PENDING
+                        && !step.operation().equals(Task.NOTIFY)
+                        && !(worked && step.intervalMillis() > 0);
+        if (isKept) hosts.apply(node.name()).memory().rememberResult(name(step), entries, worked);
+    }
+
+    /// Replaces the histories of a host by what its controller remembers. Pending operations and cancelled monitors
+    /// vanish, and an entry that a failure has replaced comes back.
+    void rewriteHistories(SimulatedHost host) {
+        document.change(
+                host.name(), it -> it.rewriteHistories(history -> remembered(host, history)));
+    }
+
+    private static List<Element> remembered(SimulatedHost host, Element history) {
+        var entries = new ArrayList<>(host.memory().results(history.id()));
+        for (Element entry : history.children()) {
+            long interval = LenientParser.atLeast(entry.attribute("interval", "0"), 0);
+            boolean isRunningMonitor =
+                    entry.id().equals(entry.attribute("operation_key", ""))
+                            && !entry.attribute("call-id", "").equals("-1")
+                            && host.watches(history.id(), Duration.ofMillis(interval));
+            if (isRunningMonitor) entries.add(entry);
+        }
+        return entries.stream()
+                .map(it -> it.with("crm-debug-origin", HistoryEntry.REWRITTEN))
+                .toList();
+    }
+
+    private static String cancelled(Step step) {
+        String task = step.meta("operation").orElse("monitor");
+        return name(step) + "_" + task + "_" + step.intervalMillis();
+    }
+
+    /// The resource's id in the histories.
+    private static String name(Step step) {
+        return step.resource().orElseThrow().id();
+    }
+
+    /// The result of a recurring monitor has changed. It keeps the number of its first call.
+    private void recordMonitor(
+            NodeRef node,
+            TransitionKey key,
+            Step step,
+            long call,
+            AgentResult result,
+            SimulatedController controller) {
+        write(node, key, step, call, result);
+        if (!result.isAsExpected(key.expectedExitCode())) countFailure(node, step);
+        controller.changed();
+    }
+
+    /// Pacemaker does not count failures of probes and live migrations.
+    private void countFailure(NodeRef node, Step step) {
+        boolean isProbe = step.operation().equals(Task.MONITOR) && step.intervalMillis() == 0;
+        if (isProbe || step.operation().isMigration()) return;
+        var operation = new OperationKey(name(step), step.operation(), step.intervalMillis());
+        boolean isFatal =
+                step.operation().equals(Task.STOP)
+                        || (step.operation().equals(Task.START) && isStartFailureFatal());
+        document.change(node, it -> it.countFailure(operation, isFatal, time.now(), _ -> {}));
+    }
+
+    private boolean isStartFailureFatal() {
+        return CibValues.option(document.now(), "start-failure-is-fatal")
+                .map(LenientParser::isTrue)
+                .orElse(true);
+    }
+
+    private void setPromotionScore(NodeRef node, Step step) {
+        String resource = name(step);
+        if (!step.operation().equals(Task.START) || !resources.promotable().contains(resource))
+            return;
+        String name = AgentAttributes.SCORE + resource;
+        attributes
+                .promotionScore(node.name(), resource)
+                .ifPresent(score -> document.change(node, it -> it.setAttribute(name, score)));
+    }
+
+    /// A remote node is online while its connection, the resource of the same name, runs.
+    private void connect(Step step) {
+        var resource = step.resource().orElseThrow();
+        if (!resource.provider().equals("pacemaker") || !resource.type().equals("remote")) return;
+        var node = new NodeRef(new NodeName(resource.id()), resource.id());
+        if (step.operation().equals(Task.START))
+            document.change(node, it -> attributes.restore(node.name(), connected(it, true)));
+        // After a live migration of the connection its source is stopped, too.
+        if (step.operation().equals(Task.STOP) && !runsElsewhere(resource.id()))
+            document.change(node, it -> connected(it, false));
+    }
+
+    /// What the remote node runs is not known then.
+    private static NodeRecord connected(NodeRecord node, boolean isConnected) {
+        return node.forget()
+                .set("remote_node", "true")
+                .set("in_ccm", Boolean.toString(isConnected));
+    }
+
+    private boolean runsElsewhere(String connection) {
+        return CibValues.clusterNodes(document.now()).keySet().stream()
+                .anyMatch(it -> ActiveOnHost.on(document.now(), it).contains(connection));
+    }
+
+    /// As the scheduler's daemon does when the cluster is idle.
+    void correctFailCounts(Cib cib) {
+        if (!hasAskedAgain) return;
+        for (UnconfirmedFailureState alarm :
+                Scheduler.observe(cib, time.now(), Policy.CONTINUITY).alarms())
+            if (alarm instanceof UnconfirmedFailureState.Refuted refuted)
+                refuted.failCounts()
+                        .forEach((name, count) ->
+                                document.change(
+                                        alarm.node(),
+                                        it -> it.setAttribute(name, count.toString())));
+    }
+
+    void forgetFailures(Step step) {
+        NodeRef node = document.node(new NodeName(step.target().orElseThrow().name()));
+        if (step.router().isEmpty()) hosts.apply(node.name()).memory().forgetFailure(name(step));
+        document.change(node, it -> it.removeFailures(name(step)));
+    }
+}

@@ -1,0 +1,134 @@
+package io.systole.simulated;
+
+import io.systole.cib.status.MigrationReport;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
+import io.systole.control.migration.AbortReason;
+import io.systole.control.view.Snapshot;
+import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import java.util.List;
+import java.util.Optional;
+
+/// Makes resources fail between operations, and takes away what they need. [Faults] are the failures of operations.
+public final class ResourceFaults {
+    private final SimulatedCluster cluster;
+    private final ActualResources running;
+    private final SimulatedAgents agents;
+    private final OrphanedMigrations orphans;
+
+    ResourceFaults(SimulatedCluster cluster, SimulatedAgents agents, OrphanedMigrations orphans) {
+        this.cluster = cluster;
+        this.running = cluster.running();
+        this.agents = agents;
+        this.orphans = orphans;
+    }
+
+    /// Kills the resource on its host.
+    ///
+    /// @return the host, and whether a monitor will notice; empty if the resource runs nowhere
+    public Optional<Crash> crash(String resource) {
+        return running.host(resource).map(host -> crash(resource, host));
+    }
+
+    /// Kills one copy, as `virsh destroy` does.
+    public Crash crash(String resource, NodeName host) {
+        running.crash(resource, host, cluster.now());
+        orphans.notice();
+        SimulatedHost source = cluster.host(host);
+        // Otherwise it would seem to be copied for minutes.
+        var migration =
+                source.departure(resource)
+                        .filter(it -> source.fault(it).orElse(null) instanceof Fault.Slow);
+        if (migration.isPresent()) {
+            source.abort(migration.get());
+            return new Crash(host, true);
+        }
+        boolean isWatched = cluster.host(host).watches(resource);
+        if (isWatched) noticeSoon(host, resource, Optional.empty());
+        return new Crash(host, isWatched);
+    }
+
+    /// As `virsh start` or libvirt's autostart does.
+    public void startByHand(String vm, NodeName host) {
+        var observed =
+                new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY).observe();
+        String guest =
+                observed.agent(vm)
+                        .flatMap(it -> it.guest(observed.parameters(vm, host)))
+                        .orElse("");
+        running.startByHand(vm, guest, host, cluster.now());
+    }
+
+    public record Crash(NodeName host, boolean isNoticed) {}
+
+    /// The XML of the VM is missing on this host: a guest can arrive there, but the agent does not see it.
+    public void removeDefinition(String resource, NodeName host) {
+        agents.removeDefinition(resource, host);
+        cluster.facts().wake();
+        if (running.runs(resource, host)) noticeSoon(host, resource, Optional.empty());
+    }
+
+    public void restoreDefinition(String resource, NodeName host) {
+        agents.restoreDefinition(resource, host);
+        cluster.facts().wake();
+        if (running.runs(resource, host)) noticeSoon(host, resource, Optional.empty());
+    }
+
+    /// Reports the running migration as aborted, as `systoled` does first.
+    ///
+    /// @param hasEffect false if it comes in the final pause
+    public void abortMigration(String resource, boolean hasEffect) {
+        for (RecordedMigration it :
+                OperationHistories.of(cluster.document()).migrations(resource)) {
+            if (!it.isDeparture() || !it.isPending()) continue;
+            SimulatedHost source = cluster.host(new NodeName(it.host()));
+            cluster.report(
+                    source.name(),
+                    MigrationReport.ATTRIBUTE,
+                    MigrationReport.format(
+                            List.of(new AbortReason.Cancelled().report(it.transitionKey()))));
+            if (hasEffect) source.departure(resource).ifPresent(source::abort);
+        }
+    }
+
+    /// A migration to this host fails at once.
+    public void removeDisk(String resource, NodeName host) {
+        agents.removeDisk(resource, host);
+        cluster.facts().wake();
+    }
+
+    public void restoreDisk(String resource, NodeName host) {
+        agents.restoreDisk(resource, host);
+        cluster.facts().wake();
+    }
+
+    /// Lets the next monitor report a failure although the resource runs.
+    public void misreport(String resource) {
+        running.host(resource)
+                .ifPresent(name -> noticeSoon(name, resource, Optional.of(ExitCode.ERROR)));
+    }
+
+    /// Lets the next monitor say "not running" although the resource runs.
+    public void falseAlarm(String resource) {
+        running.host(resource)
+                .ifPresent(name -> noticeSoon(name, resource, Optional.of(ExitCode.NOT_RUNNING)));
+    }
+
+    /// Lets the next monitors time out although the resource runs.
+    public void hangMonitor(String resource, int times) {
+        agents.hangMonitors(resource, times);
+        running.host(resource).ifPresent(name -> noticeSoon(name, resource, Optional.empty()));
+    }
+
+    /// The resource runs, but each monitor fails until it is restarted. A probe sees nothing.
+    public void makeUnhealthy(String resource) {
+        agents.makeUnhealthy(resource);
+        running.host(resource).ifPresent(name -> noticeSoon(name, resource, Optional.empty()));
+    }
+
+    private void noticeSoon(NodeName host, String resource, Optional<Integer> exitCode) {
+        cluster.host(host).reportSoon(resource, exitCode);
+    }
+}

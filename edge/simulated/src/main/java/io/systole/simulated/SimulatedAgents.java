@@ -1,0 +1,327 @@
+package io.systole.simulated;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.facts.DefinitionPrecheck;
+import io.systole.control.facts.HostFiles;
+import io.systole.control.migration.Hypervisor;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.model.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+
+/// The resource agents: how long they take, what they do, and what they report.
+final class SimulatedAgents {
+    private static final int SHORTEST_MIGRATION = 20_000;
+    private static final int LONGEST_MIGRATION = 40_000;
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    private static final HostFiles WITHOUT_DISKS =
+            new HostFiles() {
+                @Override
+                public boolean exists(String path) {
+                    return false;
+                }
+
+                @Override
+                public Bridge bridge(String name) {
+                    return Bridge.READY;
+                }
+            };
+
+    private final ActualResources running;
+    private final Predicate<NodeName> isUp;
+    private final List<NodeName> remoteNodes;
+    private final long seed;
+    private final SimulatedServices services;
+
+    /// Resources whose monitors fail until they are started again.
+    private final Set<String> unhealthy = new HashSet<>();
+
+    /// How many of the next monitors hang, by resource.
+    private final Map<String, Integer> hanging = new HashMap<>();
+
+    /// The hosts on which the definition of a VM is missing.
+    private final Set<Copy> missing = new HashSet<>();
+
+    private final Set<Copy> missingDisks = new HashSet<>();
+
+    /// What the hypervisor has printed in the last migration, by resource.
+    private final Map<String, String> errors = new HashMap<>();
+
+    private record Copy(String resource, NodeName host) {}
+
+    private final OrphanedMigrations orphans;
+
+    SimulatedAgents(
+            ActualResources running,
+            OrphanedMigrations orphans,
+            Predicate<NodeName> isUp,
+            List<NodeName> remoteNodes,
+            SimulatedServices services,
+            long seed) {
+        this.services = services;
+        this.remoteNodes = remoteNodes;
+        this.orphans = orphans;
+        this.running = running;
+        this.isUp = isUp;
+        this.seed = seed;
+    }
+
+    Duration duration(AgentCall call, NodeName host) {
+        // A paused guest does not shut down, so it is destroyed shortly before the timeout.
+        if (call.is(Task.STOP)
+                && isPaused(call.resource(), host)
+                && call.timeout().compareTo(GRACE) > 0) return call.timeout().minus(GRACE);
+        return Duration.ofMillis(
+                        switch (call.action()) {
+                            case Task.MIGRATE_TO ->
+                                    missingDisk(call).isPresent()
+                                                    || !running.isThere(call.resource(), host)
+                                            ? 300
+                                            : migrationMillis(call.resource());
+                            case Task.START -> 3_000;
+                            case Task.STOP -> running.isThere(call.resource(), host) ? 2_000 : 500;
+                            case Task.MIGRATE_FROM, Task.PROMOTE, Task.DEMOTE -> 1_000;
+                            default -> 300;
+                        })
+                .plus(services.delay(call));
+    }
+
+    /// Depends only on the VM's id and the seed.
+    private int migrationMillis(String resource) {
+        if (remoteNodes.contains(new NodeName(resource))) return 300;
+        return new SplittableRandom(seed * 31 + resource.hashCode())
+                .nextInt(SHORTEST_MIGRATION, LONGEST_MIGRATION);
+    }
+
+    boolean isThere(String resource, NodeName host) {
+        return running.isThere(resource, host);
+    }
+
+    private boolean isPaused(String resource, NodeName host) {
+        return running.isThere(resource, host) && !running.runs(resource, host);
+    }
+
+    void removeDefinition(String resource, NodeName host) {
+        missing.add(new Copy(resource, host));
+    }
+
+    void restoreDefinition(String resource, NodeName host) {
+        missing.remove(new Copy(resource, host));
+    }
+
+    boolean lacksDefinition(String resource, NodeName host) {
+        return missing.contains(new Copy(resource, host));
+    }
+
+    void removeDisk(String resource, NodeName host) {
+        missingDisks.add(new Copy(resource, host));
+    }
+
+    void restoreDisk(String resource, NodeName host) {
+        missingDisks.remove(new Copy(resource, host));
+    }
+
+    /// What the pre-flight checks of the host would find.
+    List<PrecheckResult> check(String resource, NodeName host) {
+        var place = new Copy(resource, host);
+        if (!missing.contains(place) && !missingDisks.contains(place)) return List.of();
+        var vm = new Hypervisor.Guest(resource, Map.of("config", "/etc/vms/" + resource));
+        if (missing.contains(place)) return List.of(DefinitionPrecheck.missing(vm));
+        var check = new DefinitionPrecheck(Definition.Kind.LIBVIRT, definition(resource));
+        return check.run(vm, WITHOUT_DISKS);
+    }
+
+    /// The error of a migration whose target lacks the disk.
+    Optional<String> missingDisk(AgentCall call) {
+        return call.partner()
+                .filter(target -> missingDisks.contains(new Copy(call.resource(), target)))
+                .map(_ ->
+                        "Cannot access storage file '%s': No such file or directory"
+                                .formatted(disk(call.resource())));
+    }
+
+    Optional<String> lastError(String resource) {
+        return Optional.ofNullable(errors.get(resource));
+    }
+
+    private static String disk(String resource) {
+        return "/srv/vms/" + resource + ".img";
+    }
+
+    void makeUnhealthy(String resource) {
+        unhealthy.add(resource);
+    }
+
+    void hangMonitors(String resource, int times) {
+        hanging.put(resource, times);
+    }
+
+    /// Uses up one of the hangs.
+    Optional<Fault> hang(AgentCall call) {
+        int left = hanging.getOrDefault(call.resource(), 0);
+        if (left <= 0 || !call.recurs()) return Optional.empty();
+        hanging.put(call.resource(), left - 1);
+        return Optional.of(new Fault.Hangs());
+    }
+
+    /// Only a guest that is there can be sent.
+    void begin(AgentCall call, NodeName host) {
+        if (call.is(Task.MIGRATE_TO))
+            errors.compute(call.resource(), (_, _) -> missingDisk(call).orElse(null));
+        if (call.is(Task.MIGRATE_TO) && running.isThere(call.resource(), host))
+            call.partner()
+                    .filter(isUp)
+                    .ifPresent(target -> running.addPausedCopy(call.resource(), target));
+    }
+
+    /// To be asked before the work.
+    String exitReason(AgentCall call, NodeName host) {
+        return call.is(Task.MIGRATE_TO) && !running.isThere(call.resource(), host)
+                ? call.resource() + ": migrate_to: Not active locally!"
+                : "";
+    }
+
+    /// Does the work and returns the exit code.
+    int perform(AgentCall call, NodeName host, Instant now) {
+        String resource = call.resource();
+        if (missing.contains(new Copy(resource, host)))
+            return reject(call, ExitCode.NOT_INSTALLED, ExitCode.NOT_INSTALLED);
+        if (!call.valid()) return reject(call, ExitCode.ERROR, ExitCode.NOT_CONFIGURED);
+        if (call.is(Task.START)
+                && remoteNodes.stream().anyMatch(it -> it.isSame(resource) && !isUp.test(it)))
+            return ExitCode.ERROR;
+        if (!call.is(Task.START) && running.runsOtherThan(call.guest(), resource, host))
+            return missGuest(call);
+        return switch (call.action()) {
+            case Task.START -> {
+                unhealthy.remove(resource);
+                if (!running.runs(resource, host)) services.started(resource);
+                running.start(resource, call.guest(), host, now);
+                services.run(call, host);
+                yield ExitCode.OK;
+            }
+            case Task.STOP -> {
+                running.stop(resource, host, now);
+                orphans.notice();
+                yield ExitCode.OK;
+            }
+            case Task.MONITOR -> monitor(call, host);
+            case Task.PROMOTE -> changeRole(resource, host, Role.PROMOTED);
+            case Task.DEMOTE -> changeRole(resource, host, Role.STARTED);
+            case Task.MIGRATE_TO -> migrate(call, host);
+            case Task.MIGRATE_FROM ->
+                    running.runs(resource, host) && services.run(call, host)
+                            ? ExitCode.OK
+                            : ExitCode.ERROR;
+            default -> ExitCode.OK;
+        };
+    }
+
+    /// Without its XML or with invalid parameters `VirtualDomain` does not look for the guest. A probe and a stop hide that.
+    private int reject(AgentCall call, int ofMonitor, int ofOthers) {
+        undo(call);
+        return switch (call.action()) {
+            case Task.STOP -> ExitCode.OK;
+            case Task.MONITOR -> call.recurs() ? ofMonitor : ExitCode.NOT_RUNNING;
+            default -> ofOthers;
+        };
+    }
+
+    private int missGuest(AgentCall call) {
+        undo(call);
+        return switch (call.action()) {
+            case Task.STOP -> ExitCode.OK;
+            case Task.MONITOR -> ExitCode.NOT_RUNNING;
+            default -> ExitCode.ERROR;
+        };
+    }
+
+    /// Applies what the agent really did before it reported a failure.
+    void fail(AgentCall call, Fault.Done done, NodeName host, Instant now) {
+        switch (done) {
+            case NOTHING -> undo(call);
+            case EVERYTHING -> {
+                if (!call.is(Task.MONITOR)) perform(call, host, now);
+            }
+            case COPY_LEFT -> {}
+            case CRASHED -> {
+                undo(call);
+                running.crash(call.resource(), host, now);
+            }
+        }
+    }
+
+    /// The agent is killed at its timeout.
+    ///
+    /// @param due when it would have ended
+    void kill(AgentCall call, NodeName host, Instant due) {
+        boolean goesOn =
+                call.is(Task.MIGRATE_TO)
+                        && (call.options().contains("--p2p")
+                                || call.options().contains("--postcopy"));
+        if (goesOn) {
+            orphans.adopt(call, host, due);
+            orphans.notice();
+        } else undo(call);
+    }
+
+    /// Removes the paused copy that an unfinished migration leaves.
+    void undo(AgentCall call) {
+        if (call.is(Task.MIGRATE_TO))
+            call.partner().ifPresent(target -> running.removePausedCopy(call.resource(), target));
+    }
+
+    /// `VirtualDomain` reports a paused copy as running; only a deeper check sees the difference.
+    private int monitor(AgentCall call, NodeName host) {
+        String resource = call.resource();
+        if (!running.isThere(resource, host)) return ExitCode.NOT_RUNNING;
+        if (!running.runs(resource, host)) return call.level() > 0 ? ExitCode.ERROR : ExitCode.OK;
+        if ((call.recurs() && unhealthy.contains(resource)) || !services.run(call, host))
+            return ExitCode.ERROR;
+        return running.role(resource, host) == Role.PROMOTED ? ExitCode.PROMOTED : ExitCode.OK;
+    }
+
+    private int changeRole(String resource, NodeName host, Role role) {
+        if (!running.runs(resource, host)) return ExitCode.NOT_RUNNING;
+        running.setRole(resource, host, role);
+        return ExitCode.OK;
+    }
+
+    private int migrate(AgentCall call, NodeName host) {
+        String resource = call.resource();
+        NodeName target = call.partner().orElseThrow();
+        if (running.runs(resource, host)
+                && isUp.test(target)
+                && missingDisk(call).isEmpty()
+                && running.isThere(resource, target)) {
+            running.migrate(resource, host, target);
+            services.migrated(resource);
+            return ExitCode.OK;
+        }
+        undo(call);
+        return ExitCode.ERROR;
+    }
+
+    private static String definition(String resource) {
+        return """
+        <domain type='kvm'>
+          <name>%s</name>
+          <memory unit='GiB'>1</memory>
+          <devices><disk type='file'><source file='%s'/><target dev='vda'/></disk></devices>
+        </domain>
+        """
+                .formatted(resource, disk(resource));
+    }
+}

@@ -1,0 +1,85 @@
+package io.systole.simulated;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import io.systole.cib.status.ResourceHistory;
+import io.systole.control.edit.CibValues;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.simulator.NodeRecord;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// The cluster's document. Each change increases its version and notifies the listeners.
+final class SimulatedCibManager {
+    private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
+    private volatile Element present;
+
+    SimulatedCibManager(Element first) {
+        present = first;
+    }
+
+    Element now() {
+        return present;
+    }
+
+    void watch(Consumer<Element> newListener) {
+        listeners.add(newListener);
+    }
+
+    void write(Element changed) {
+        if (changed != present) publish(increased(changed, "num_updates"));
+    }
+
+    /// Writes a new configuration.
+    void configure(Element changed) {
+        publish(increased(changed, "epoch").with("num_updates", "0"));
+    }
+
+    private static Element increased(Element document, String counter) {
+        long number = LenientParser.integer(document.attribute(counter, "0")).orElse(0);
+        return document.with(counter, Long.toString(number + 1));
+    }
+
+    private void publish(Element document) {
+        present = document;
+        listeners.forEach(listener -> listener.accept(document));
+    }
+
+    NodeRef node(NodeName name) {
+        return new NodeRef(name, CibValues.hosts(present).getOrDefault(name, name.value()));
+    }
+
+    /// Changes the state of a node, which is added if there is none.
+    void change(NodeRef node, Consumer<NodeRecord> change) {
+        Element made = Element.of("node_state", "id", node.id(), "uname", node.name().value());
+        UnaryOperator<Element> changed =
+                state -> {
+                    var record = new NodeRecord(state);
+                    change.accept(record);
+                    return record.freeze();
+                };
+        write(
+                present.changingChild(
+                        "status", status -> TreeEdit.childWithId(status, made, changed)));
+    }
+
+    void change(NodeName node, Consumer<NodeRecord> change) {
+        change(node(node), change);
+    }
+
+    long nextCall(NodeRef node) {
+        return present.children("status")
+                        .flatMap(status -> status.children("node_state"))
+                        .filter(state -> state.id().equals(node.id()))
+                        .flatMap(state -> ResourceHistory.elementsIn(state).stream())
+                        .flatMap(history -> history.children().stream())
+                        .mapToLong(entry ->
+                                LenientParser.integer(entry.attribute("call-id", "0")).orElse(0))
+                        .max()
+                        .orElse(0)
+                + 1;
+    }
+}

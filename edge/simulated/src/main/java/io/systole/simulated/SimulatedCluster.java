@@ -1,0 +1,350 @@
+package io.systole.simulated;
+
+import io.systole.cib.config.RemoteNodes;
+import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.MigrationReport;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.Cluster;
+import io.systole.control.edit.CibValues;
+import io.systole.control.quorum.Votes;
+import io.systole.control.report.FenceAction;
+import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.MigrationProgress;
+import io.systole.control.report.PastFencing;
+import io.systole.control.report.Reported;
+import io.systole.control.report.RunCommandState;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.observe.ConfiguredResources;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// The whole cluster in one process. Time passes only in [#runTo] and [#step].
+///
+/// Any thread may read the time and the document. Everything else is for one thread at a time.
+public final class SimulatedCluster implements Cluster {
+    /// @param faults     failures of agents
+    /// @param scheduling makes the decisions
+    public record Setup(Instant start, long seed, Faults faults, SchedulerCall scheduling) {
+        public static Setup usual(long seed) {
+            return new Setup(
+                    Instant.parse("2026-01-05T08:00:00Z"),
+                    seed,
+                    Faults.NONE,
+                    SchedulerCall.live(Policy.CONTINUITY));
+        }
+
+        public Setup with(Faults newFaults) {
+            return new Setup(start, seed, newFaults, scheduling);
+        }
+
+        public Setup with(SchedulerCall newScheduling) {
+            return new Setup(start, seed, faults, newScheduling);
+        }
+    }
+
+    private final SimulatedTime time;
+    private final SimulatedCibManager document;
+    private final SequencedMap<NodeName, SimulatedHost> hosts = new LinkedHashMap<>();
+    private final List<NodeName> remoteNodes;
+    private final ActualResources running;
+    private final ConfiguredResources resources;
+    private final OrphanedMigrations orphans;
+    private final SimulatedAgents agents;
+
+    private final SimulatedController controller;
+    private final SimulatedFacts facts;
+
+    private final SimulatedMembership membership;
+    private final ResourceFaults resourceFaults;
+
+    private volatile RunCommandState runCommand = RunCommandState.GONE;
+    private Optional<SimulatedDaemons> daemons = Optional.empty();
+    private final SimulatedLoad load = new SimulatedLoad(this);
+    private final SimulatedServices services;
+
+    /// Starts with all hosts off.
+    ///
+    /// @param configuration a whole document; its status is dropped, but for [AgentAttributes]
+    public SimulatedCluster(Element configuration, Setup setup) {
+        document =
+                new SimulatedCibManager(
+                        CibValues.withStatus(configuration, Element.of("status"))
+                                .with("have-quorum", "0"));
+        time = new SimulatedTime(setup.start());
+        resources =
+                Scheduler.observe(CibReader.understand(configuration), setup.start()).configured();
+        remoteNodes = RemoteNodes.in(configuration);
+        var attributes = new AgentAttributes(configuration);
+        running = new ActualResources(Set.copyOf(resources.single()), () -> facts().wake());
+        orphans =
+                new OrphanedMigrations(
+                        running,
+                        time,
+                        (resource, host) -> host(host).reportSoon(resource, Optional.empty()));
+        services = new SimulatedServices(this, time);
+        agents =
+                new SimulatedAgents(
+                        running,
+                        orphans,
+                        host -> host(host).isUp(),
+                        remoteNodes,
+                        services,
+                        setup.seed());
+        for (NodeName name : CibValues.hosts(document.now()).keySet())
+            hosts.put(name, new SimulatedHost(name, time, agents, setup.faults()));
+        var operations = new HostOperations(this::host, document, time, resources, attributes);
+        controller = new SimulatedController(this, operations, time, setup.scheduling());
+        facts = new SimulatedFacts(this, time, agents);
+        membership = new SimulatedMembership(this, time, document, controller, orphans, attributes);
+        resourceFaults = new ResourceFaults(this, agents, orphans);
+    }
+
+    // ---- Time.
+
+    public Instant now() {
+        return time.now();
+    }
+
+    /// The time of the next event, or now if there is none.
+    public Instant nextEvent() {
+        return time.next().orElse(time.now());
+    }
+
+    /// Advances to the next event and runs everything due then.
+    public void step() {
+        time.runTo(nextEvent());
+    }
+
+    public void runTo(Instant when) {
+        time.runTo(when);
+    }
+
+    // ---- State.
+
+    @Override
+    public Element document() {
+        return document.now();
+    }
+
+    @Override
+    public void watch(Consumer<Element> newListener) {
+        document.watch(newListener);
+    }
+
+    /// From now on the hosts do all that `systoled` does about VMs.
+    public void startDaemons() {
+        watch(_ -> load.notice());
+        superviseMigrations();
+        facts.start(Duration.ofSeconds(1));
+        services.keepNotes();
+    }
+
+    /// From now on migrations are checked and supervised.
+    public void superviseMigrations() {
+        var started =
+                new SimulatedDaemons(
+                        hosts(),
+                        time,
+                        agents,
+                        this::document,
+                        (host, value) -> report(host, MigrationReport.ATTRIBUTE, value));
+        daemons = Optional.of(started);
+        watch(_ -> started.wake());
+        started.wake();
+    }
+
+    void report(NodeName host, String attribute, String value) {
+        document.change(host, it -> it.setAttribute(attribute, value));
+        controller.changed();
+    }
+
+    void withdraw(NodeName host, String attribute) {
+        document.change(host, it -> it.removeAttribute(attribute));
+        controller.changed();
+    }
+
+    public SimulatedMembership membership() {
+        return membership;
+    }
+
+    public ResourceFaults resourceFaults() {
+        return resourceFaults;
+    }
+
+    public SimulatedFacts facts() {
+        return facts;
+    }
+
+    public List<SimulatedHost> hosts() {
+        return List.copyOf(hosts.values());
+    }
+
+    public SimulatedHost host(NodeName name) {
+        SimulatedHost host = hosts.get(name);
+        if (host == null) throw new IllegalArgumentException("there is no host " + name);
+        return host;
+    }
+
+    public ActualResources running() {
+        return running;
+    }
+
+    public SimulatedServices services() {
+        return services;
+    }
+
+    public SimulatedLoad load() {
+        return load;
+    }
+
+    public ConfiguredResources resources() {
+        return resources;
+    }
+
+    public Optional<NodeName> coordinator() {
+        return controller.coordinator();
+    }
+
+    /// How often the scheduler has been called.
+    public int transitions() {
+        return controller.transitions();
+    }
+
+    /// No transition is running, and the cluster has noticed every change.
+    public boolean isIdle() {
+        return controller.isIdle()
+                && !orphans.exist()
+                && !facts.isBusy()
+                && !services.isAnyAwaited()
+                && hosts.values().stream().noneMatch(SimulatedHost::hasNews)
+                && hosts.values().stream().allMatch(membership::isKnown);
+    }
+
+    /// When the scheduler wants to be called again even if nothing changes.
+    public Optional<Instant> recheck() {
+        return controller.recheck();
+    }
+
+    boolean isRemote(NodeName host) {
+        return remoteNodes.contains(host);
+    }
+
+    // ---- The operator's changes.
+
+    @Override
+    public Optional<String> change(Element basis, Element changed) {
+        if (!CibValues.isSame(basis, document.now()))
+            return Optional.of("the configuration has changed meanwhile");
+        if (CibValues.isSame(document.now(), changed)) return Optional.empty();
+        Element status = document.now().child("status").orElseGet(() -> Element.of("status"));
+        document.configure(
+                document.now().withChildren(CibValues.withStatus(changed, status).children()));
+        controller.changed();
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> cleanUp(String resource) {
+        hosts.keySet().forEach(host -> forget(resource, host));
+        controller.changed();
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> cleanUp(String resource, NodeName host) {
+        forget(resource, host);
+        controller.changed();
+        return Optional.empty();
+    }
+
+    void forget(String resource, NodeName host) {
+        host(host).forget(resource);
+        document.change(host, it -> it.removeFailures(resource));
+        if (membership.isMember(host)) document.change(host, it -> it.removeHistory(resource));
+    }
+
+    /// It begins now, and ends while time passes.
+    @Override
+    public Optional<String> fence(NodeName host, FenceAction action) {
+        if (!resources.hasFenceDevice()) return Optional.of("there is no fence device");
+        membership.fence(host, action.name().toLowerCase(Locale.ROOT), _ -> {});
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> confirmOff(NodeName host) {
+        if (membership.isMember(host)) return Optional.of(host + " is online");
+        membership.confirmOff(host);
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Votes> votes() {
+        return Optional.of(membership.votes());
+    }
+
+    @Override
+    public Reported<List<PastFencing>> fencings() {
+        return new Reported.Known<>(membership.fencings());
+    }
+
+    @Override
+    public Map<String, MigrationProgress> migrations() {
+        var progress = new LinkedHashMap<String, MigrationProgress>();
+        for (SimulatedHost host : hosts.values())
+            for (SimulatedHost.Call call : host.calls())
+                if (call.call().action().equals(Task.MIGRATE_TO))
+                    progress.put(call.call().resource(), call.progress(now()));
+        return progress;
+    }
+
+    @Override
+    public HostPrechecks checks() {
+        return daemons.map(it -> it.checks(resources.machines(), load.reports()))
+                .orElse(HostPrechecks.NONE);
+    }
+
+    @Override
+    public void repeatChecks() {
+        facts.lookNow();
+    }
+
+    @Override
+    public Reported<Optional<FailedCheck>> runCheck(String vm, NodeName host, Instant now) {
+        return new Reported.Known<>(services.checkNow(vm, host));
+    }
+
+    @Override
+    public RunCommandState runCommand() {
+        return runCommand;
+    }
+
+    @Override
+    public boolean leaseRun(boolean isHeld) {
+        runCommand = isHeld ? RunCommandState.RUNNING : RunCommandState.GONE;
+        return true;
+    }
+
+    /// Switches all hosts on; they are up at once.
+    public void powerOn() {
+        hosts.keySet().forEach(membership::join);
+    }
+
+    @Override
+    public Optional<String> reboot(NodeName host) {
+        membership.reboot(host);
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,278 @@
+package io.systole.simulated;
+
+import io.systole.cib.status.TransitionKey;
+import io.systole.cib.xml.CibReader;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.transition.MigrationLimit;
+import io.systole.transition.Step;
+import io.systole.transition.TransitionGraph;
+import io.systole.transition.TransitionRun;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/// The controller on the designated coordinator (DC): calls the scheduler, carries out the transition, and calls it again.
+///
+/// Like Pacemaker's controller, it starts nothing new after a failure or a change, but waits for the running steps and then
+/// calls the scheduler again. Between two calls it remembers only when the last answer wants to be rechecked.
+final class SimulatedController {
+    /// Pacemaker's default of `cluster-recheck-interval`.
+    private static final Duration RECHECK = Duration.ofMinutes(15);
+
+    private static final class Transition {
+        final TransitionKey key;
+        final TransitionRun steps;
+        final MigrationLimit migrations;
+
+        /// The host that performs each running step, by step id.
+        final Map<Integer, NodeName> performers = new HashMap<>();
+
+        Transition(TransitionKey key, TransitionGraph graph) {
+            this.key = key;
+            this.steps = TransitionRun.of(graph);
+            this.migrations = MigrationLimit.of(graph);
+        }
+    }
+
+    private final SimulatedCluster cluster;
+    private final HostOperations operations;
+    private final SimulatedTime time;
+    private final SchedulerCall scheduling;
+    private Optional<NodeName> coordinator = Optional.empty();
+    private Optional<Transition> transition = Optional.empty();
+    private Optional<Instant> recheck = Optional.empty();
+    private boolean isCallDue;
+    private boolean isOutdated;
+    private int number;
+    private int elections;
+    private long calls;
+
+    SimulatedController(
+            SimulatedCluster cluster,
+            HostOperations operations,
+            SimulatedTime time,
+            SchedulerCall scheduling) {
+        this.cluster = cluster;
+        this.operations = operations;
+        this.time = time;
+        this.scheduling = scheduling;
+    }
+
+    Optional<NodeName> coordinator() {
+        return coordinator;
+    }
+
+    void elected(NodeName host) {
+        coordinator = Optional.of(host);
+        elections++;
+        for (SimulatedHost member : cluster.hosts())
+            if (member.isUp() && !cluster.isRemote(member.name()))
+                operations.rewriteHistories(member);
+        callSchedulerSoon();
+    }
+
+    /// Whenever a host joins, the DC joins again itself. Its transition still waits for the steps whose records vanish.
+    void hostJoined() {
+        coordinator.map(cluster::host).ifPresent(operations::rewriteHistories);
+    }
+
+    /// The next coordinator does not know the running transition.
+    void coordinatorLost() {
+        coordinator = Optional.empty();
+        transition = Optional.empty();
+        recheck = Optional.empty();
+        isOutdated = false;
+    }
+
+    /// No transition runs, and no call of the scheduler is due.
+    boolean isIdle() {
+        return transition.isEmpty() && !isCallDue && coordinator.isPresent();
+    }
+
+    /// When the scheduler wants to be called again even if nothing changes.
+    Optional<Instant> recheck() {
+        return recheck;
+    }
+
+    int transitions() {
+        return number;
+    }
+
+    // ---- Calls of the scheduler.
+
+    /// Something that the plan depends on has changed.
+    void changed() {
+        if (coordinator.isEmpty()) return;
+        if (transition.isEmpty()) {
+            callSchedulerSoon();
+            return;
+        }
+        isOutdated = true;
+        transition.get().steps.abort();
+        advance();
+    }
+
+    /// Several changes at one instant lead to a single call.
+    private void callSchedulerSoon() {
+        if (isCallDue) return;
+        isCallDue = true;
+        time.after(Duration.ZERO, this::callScheduler);
+    }
+
+    private void callScheduler() {
+        isCallDue = false;
+        if (coordinator.isEmpty() || transition.isPresent()) return;
+        number++;
+        calls++;
+        isOutdated = false;
+        var cib = CibReader.understand(cluster.document());
+        TransitionGraph graph = scheduling.decide(cib, time.now(), number);
+        recheck =
+                graph.header("recheck-by")
+                        .map(text -> Instant.ofEpochSecond(LenientParser.integer(text).orElse(0)));
+        if (!graph.hasWork()) operations.correctFailCounts(cib);
+        if (graph.steps().isEmpty()) {
+            callSchedulerLater(recheck);
+            return;
+        }
+        String author = new UUID(elections, 0).toString();
+        transition = Optional.of(new Transition(new TransitionKey(0, number, 0, author), graph));
+        advance();
+    }
+
+    private void callSchedulerLater(Optional<Instant> wanted) {
+        Instant latest = time.now().plus(RECHECK);
+        Instant when = wanted.filter(latest::isAfter).orElse(latest);
+        long callsBefore = calls;
+        time.at(
+                when,
+                () -> {
+                    if (calls == callsBefore && isIdle()) callSchedulerSoon();
+                });
+    }
+
+    // ---- The transition.
+
+    private void advance() {
+        while (transition.isPresent()) {
+            Transition running = transition.get();
+            Optional<Step> next = running.steps.next(running.migrations::admits);
+            if (next.isEmpty()) {
+                if (running.performers.isEmpty()) finish();
+                return;
+            }
+            running.migrations.take(next.get());
+            begin(running, next.get());
+        }
+    }
+
+    private void finish() {
+        transition = Optional.empty();
+        if (isOutdated) callSchedulerSoon();
+        else callSchedulerLater(recheck);
+    }
+
+    private void begin(Transition running, Step step) {
+        switch (step.kind()) {
+            case PSEUDO -> running.steps.confirm(step.id());
+            case CLUSTER -> manage(running, step);
+            case RESOURCE -> {
+                NodeName performer = performer(step);
+                // Notifications are sent even after the transition was aborted for a lost host.
+                if (isOutdated && !cluster.membership().isMember(performer)) {
+                    running.steps.fail(step.id());
+                    return;
+                }
+                running.performers.put(step.id(), performer);
+                var key =
+                        new TransitionKey(
+                                step.id(),
+                                running.key.transition(),
+                                step.expectedExitCode(),
+                                running.key.uuid());
+                operations.perform(performer, key, step, this);
+            }
+        }
+    }
+
+    /// Guest nodes are not simulated, so the host of their connection stands in for them.
+    private NodeName performer(Step step) {
+        var target = new NodeName(step.target().orElseThrow().name());
+        return step.router()
+                .filter(_ -> !cluster.isRemote(target))
+                .map(NodeName::new)
+                .orElse(target);
+    }
+
+    /// Steps that the controller performs itself, such as fencing and shutdown.
+    private void manage(Transition running, Step step) {
+        NodeName node = new NodeName(step.target().orElseThrow().name());
+        running.performers.put(step.id(), coordinator.orElseThrow());
+        Runnable whenDone = () -> ended(running.key, step, true);
+        switch (step.operation()) {
+            case Task.FENCE -> {
+                if (step.isUnfencing()) whenDone.run();
+                else
+                    cluster.membership()
+                            .fence(
+                                    node,
+                                    step.meta("stonith_action").orElse("reboot"),
+                                    worked -> ended(running.key, step, worked));
+            }
+            case Task.SHUTDOWN -> cluster.membership().leave(node, whenDone);
+            case Task.CLEAR_FAILCOUNT -> {
+                operations.forgetFailures(step);
+                whenDone.run();
+            }
+            default -> whenDone.run();
+        }
+    }
+
+    /// The end of a step that a former coordinator started counts as a change.
+    void ended(TransitionKey key, Step step, boolean worked) {
+        var mine =
+                transition.filter(running ->
+                        running.key.transition() == key.transition()
+                                && running.key.uuid().equals(key.uuid())
+                                && running.performers.containsKey(step.id()));
+        if (mine.isEmpty()) {
+            changed();
+            return;
+        }
+        Transition running = mine.get();
+        running.performers.remove(step.id());
+        running.migrations.ended(step, worked);
+        if (worked) running.steps.confirm(step.id());
+        else {
+            running.steps.fail(step.id());
+            isOutdated = true;
+        }
+        advance();
+    }
+
+    /// A host leaves in good order, but doesn't wait for its recurring monitors.
+    void left(NodeName host) {
+        if (transition.filter(it -> it.performers.containsValue(host)).isPresent()) lost(host);
+    }
+
+    /// Steps running on the host will never report a result, so they have failed.
+    void lost(NodeName host) {
+        if (transition.isEmpty()) {
+            changed();
+            return;
+        }
+        Transition running = transition.get();
+        for (Map.Entry<Integer, NodeName> step : List.copyOf(running.performers.entrySet())) {
+            if (!step.getValue().equals(host)) continue;
+            running.performers.remove(step.getKey());
+            running.steps.fail(step.getKey());
+        }
+        changed();
+    }
+}

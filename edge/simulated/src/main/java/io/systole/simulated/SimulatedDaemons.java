@@ -1,0 +1,111 @@
+package io.systole.simulated;
+
+import io.systole.cib.document.Element;
+import io.systole.control.migration.MigrationSupervisor;
+import io.systole.control.migration.PrecheckPolicy;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.migration.VmFindings;
+import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.LoadReport;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/// What `systoled` does about migrations, on each host that is up.
+final class SimulatedDaemons {
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    private record Daemon(int boot, MigrationSupervisor supervisor) {}
+
+    private final List<SimulatedHost> hosts;
+    private final SimulatedTime time;
+    private final SimulatedAgents agents;
+    private final Supplier<Element> document;
+    private final BiConsumer<NodeName, String> reports;
+    private final Map<NodeName, Daemon> daemons = new HashMap<>();
+    private final Map<String, Duration> pauses = new HashMap<>();
+    private boolean isTicking;
+
+    /// @param reports sets the attribute with the reports of a host
+    SimulatedDaemons(
+            List<SimulatedHost> hosts,
+            SimulatedTime time,
+            SimulatedAgents agents,
+            Supplier<Element> document,
+            BiConsumer<NodeName, String> reports) {
+        this.hosts = hosts;
+        this.time = time;
+        this.agents = agents;
+        this.document = document;
+        this.reports = reports;
+    }
+
+    /// They tick only while there is something to do, so that an idle cluster has no events.
+    void wake() {
+        if (isTicking) return;
+        isTicking = true;
+        time.after(TICK, this::tick);
+    }
+
+    private void tick() {
+        isTicking = false;
+        var now =
+                new Snapshot(document.get(), time.now(), named -> named.orElse(Policy.CONTINUITY));
+        for (SimulatedHost host : hosts) {
+            if (!host.isUp()) continue;
+            MigrationSupervisor supervisor = supervisor(host);
+            supervisor.update(now);
+            if (supervisor.isBusy()) wake();
+        }
+    }
+
+    private MigrationSupervisor supervisor(SimulatedHost host) {
+        return daemons.compute(
+                        host.name(),
+                        (name, known) ->
+                                known != null && known.boot() == host.boots()
+                                        ? known
+                                        : new Daemon(
+                                                host.boots(),
+                                                new MigrationSupervisor(
+                                                        name,
+                                                        new SimulatedHypervisor(
+                                                                host, time, agents, pauses),
+                                                        value -> {
+                                                            reports.accept(name, value);
+                                                            return true;
+                                                        },
+                                                        _ -> {})))
+                .supervisor();
+    }
+
+    HostPrechecks checks(List<String> machines, List<LoadReport> loads) {
+        var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
+        var boots = new TreeMap<String, String>();
+        for (SimulatedHost host : hosts) {
+            if (!host.isUp()) continue;
+            boots.put(host.name().value(), Integer.toString(host.boots()));
+            List<PrecheckResult> found =
+                    machines.stream()
+                            .flatMap(vm -> agents.check(vm, host.name()).stream())
+                            .toList();
+            if (!found.isEmpty()) results.put(host.name(), found);
+        }
+        return new HostPrechecks(
+                PrecheckPolicy.problems(results, document.get()),
+                boots,
+                List.of(),
+                loads,
+                List.of(),
+                List.of(),
+                VmFindings.reported(results, document.get()));
+    }
+}

@@ -1,0 +1,147 @@
+package io.systole.simulated;
+
+import io.systole.cib.status.HostFact;
+import io.systole.control.edit.CibValues;
+import io.systole.control.facts.GuestName;
+import io.systole.control.facts.PublishedFacts;
+import io.systole.control.facts.StrayFinder;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The [HostFact]s that `systoled` reports on each host. There are none before [#start].
+public final class SimulatedFacts {
+    private static final Duration NEXT_LOOK = Duration.ofSeconds(2);
+    private static final Duration WHILE_REPORTED = Duration.ofSeconds(30);
+
+    private final SimulatedCluster cluster;
+    private final SimulatedTime time;
+    private final SimulatedAgents agents;
+    private final Map<NodeName, StrayFinder> finders = new HashMap<>();
+    private final Set<NodeName> frozen = new HashSet<>();
+    private Optional<Duration> delay = Optional.empty();
+    private Policy policy = Policy.CONTINUITY;
+    private String policyEpoch = "unread";
+    private boolean isLookDue;
+    private boolean isRenewalDue;
+    private boolean isConfirmationDue;
+
+    SimulatedFacts(SimulatedCluster cluster, SimulatedTime time, SimulatedAgents agents) {
+        this.cluster = cluster;
+        this.time = time;
+        this.agents = agents;
+    }
+
+    /// @param newDelay from a change to its report
+    public void start(Duration newDelay) {
+        if (delay.isEmpty()) cluster.watch(_ -> wake());
+        delay = Optional.of(newDelay);
+        wake();
+    }
+
+    /// The daemon hangs until its host is off. Its report stays.
+    public void freeze(NodeName host) {
+        frozen.add(host);
+    }
+
+    /// A change is yet to be reported.
+    boolean isBusy() {
+        return isLookDue || isConfirmationDue;
+    }
+
+    void wake() {
+        if (isLookDue || delay.isEmpty()) return;
+        isLookDue = true;
+        time.after(
+                delay.get(),
+                () -> {
+                    isLookDue = false;
+                    look();
+                });
+    }
+
+    /// As when a command has the hosts check again.
+    void lookNow() {
+        if (delay.isPresent()) look();
+    }
+
+    private void look() {
+        var now =
+                new Snapshot(
+                        cluster.document(), time.now(), named -> named.orElse(Policy.CONTINUITY));
+        for (SimulatedHost host : cluster.hosts()) {
+            NodeName name = host.name();
+            if (!host.isUp()) frozen.remove(name);
+            if (!host.isUp() || frozen.contains(name)) finders.remove(name);
+            else if (CibValues.isOnline(now.document(), name) && !cluster.isRemote(name))
+                look(now, name);
+        }
+        if (!isRenewalDue && finders.values().stream().anyMatch(it -> !it.reports().isEmpty())) {
+            isRenewalDue = true;
+            time.after(
+                    WHILE_REPORTED,
+                    () -> {
+                        isRenewalDue = false;
+                        look();
+                    });
+        }
+    }
+
+    private void look(Snapshot now, NodeName host) {
+        var defects = new ArrayList<HostFact>();
+        var names = new LinkedHashMap<String, GuestName>();
+        var domains = new HashMap<String, StrayFinder.State>();
+        for (String vm : cluster.resources().machines()) {
+            for (PrecheckResult result : agents.check(vm, host))
+                if (result instanceof PrecheckResult.Lacks(_, var kind, var subject))
+                    new MigrationProblem(vm, host, kind, subject).asFact().ifPresent(defects::add);
+            if (!cluster.running().isThere(vm, host)) continue;
+            names.put(vm, new GuestName(vm, agents.lacksDefinition(vm, host)));
+            domains.put(
+                    vm,
+                    cluster.running().runs(vm, host)
+                            ? StrayFinder.State.RUNNING
+                            : StrayFinder.State.PAUSED);
+        }
+        StrayFinder finder = finders.computeIfAbsent(host, StrayFinder::new);
+        finder.look(now, names, domains);
+        if (finder.awaitsConfirmation()) finder.look(now, names, domains);
+        if (finder.awaitsConfirmation() && !domains.containsValue(StrayFinder.State.PAUSED))
+            lookAgain();
+
+        var facts = new ArrayList<HostFact>(finder.reports());
+        if (!defects.isEmpty() && isContinuity(now)) facts.addAll(defects);
+        String value = HostFact.format(facts);
+        if (!value.equals(PublishedFacts.of(cluster.document(), host)))
+            cluster.report(host, HostFact.ATTRIBUTE, value);
+    }
+
+    /// Reading the policy costs more than the rest of a look.
+    private boolean isContinuity(Snapshot now) {
+        String epoch = now.document().attribute("epoch", "");
+        if (!epoch.equals(policyEpoch)) policy = now.policy();
+        policyEpoch = epoch;
+        return policy == Policy.CONTINUITY;
+    }
+
+    private void lookAgain() {
+        if (isConfirmationDue) return;
+        isConfirmationDue = true;
+        time.after(
+                NEXT_LOOK,
+                () -> {
+                    isConfirmationDue = false;
+                    look();
+                });
+    }
+}

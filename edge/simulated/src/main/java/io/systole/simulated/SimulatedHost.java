@@ -1,0 +1,312 @@
+package io.systole.simulated;
+
+import io.systole.control.report.MigrationProgress;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.simulator.AgentResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// A host: its power, the agents that work on it, and its recurring monitors.
+public final class SimulatedHost {
+    /// A running call of an agent.
+    ///
+    /// @param due when it is expected to end
+    public record Call(AgentCall call, Instant began, Instant due) {
+        public int percent(Instant now) {
+            long whole = Math.max(1, Duration.between(began, due).toMillis());
+            return Math.clamp(Duration.between(began, now).toMillis() * 100 / whole, 0, 100);
+        }
+
+        MigrationProgress progress(Instant now) {
+            return new MigrationProgress(
+                    percent(now) / 100.0,
+                    OptionalLong.empty(),
+                    OptionalLong.of(Math.max(0, Duration.between(now, due).toSeconds())));
+        }
+    }
+
+    /// @param end ends the call now, with the given result
+    private record Running(Optional<Fault> fault, Consumer<Supplier<AgentResult>> end) {}
+
+    /// A recurring monitor: it reports only when its result changes.
+    private static final class Monitor {
+        final AgentCall call;
+        final Duration interval;
+        final Consumer<AgentResult> report;
+        AgentResult last;
+        int dueRuns;
+
+        Monitor(
+                AgentCall call,
+                Duration interval,
+                AgentResult first,
+                Consumer<AgentResult> report) {
+            this.call = call;
+            this.interval = interval;
+            this.last = first;
+            this.report = report;
+        }
+    }
+
+    private final NodeName name;
+    private final SimulatedTime time;
+    private final SimulatedAgents agents;
+    private final Faults faults;
+    private final List<Call> calls = new ArrayList<>();
+    private final Map<Call, Running> endings = new HashMap<>();
+    private final List<Runnable> queue = new ArrayList<>();
+    private final Map<String, Monitor> monitors = new LinkedHashMap<>();
+    private final ControllerMemory memory = new ControllerMemory();
+    private boolean on;
+    private boolean broken;
+    private int boots;
+    private int callers;
+
+    SimulatedHost(NodeName name, SimulatedTime time, SimulatedAgents agents, Faults faults) {
+        this.name = name;
+        this.time = time;
+        this.agents = agents;
+        this.faults = faults;
+    }
+
+    public NodeName name() {
+        return name;
+    }
+
+    public boolean isUp() {
+        return on;
+    }
+
+    /// A broken host can't boot until it is repaired.
+    public boolean isBroken() {
+        return broken;
+    }
+
+    public List<Call> calls() {
+        return List.copyOf(calls);
+    }
+
+    void setBroken(boolean isBroken) {
+        broken = isBroken;
+    }
+
+    void powerOn() {
+        on = true;
+        boots++;
+    }
+
+    void powerOff() {
+        on = false;
+        memory.forgetAll();
+        calls.forEach(call -> agents.undo(call.call()));
+        calls.clear();
+        endings.clear();
+        queue.clear();
+        monitors.clear();
+    }
+
+    /// The controller that made the calls is gone: the agents finish, and their results are dropped.
+    void forgetCallers() {
+        callers++;
+        memory.forgetAll();
+        queue.clear();
+        monitors.clear();
+    }
+
+    /// With the history of a resource its monitors and parameters go.
+    void forget(String resource) {
+        memory.forget(resource);
+        monitors.values().removeIf(monitor -> monitor.call.resource().equals(resource));
+    }
+
+    ControllerMemory memory() {
+        return memory;
+    }
+
+    // ---- Agents.
+
+    void call(AgentCall call, Duration delay, Consumer<AgentResult> whenEnded) {
+        int boot = boots;
+        int caller = callers;
+        if (delay.isZero()) call(call, whenEnded);
+        else
+            time.after(
+                    delay,
+                    () -> {
+                        if (on && boots == boot && callers == caller) call(call, whenEnded);
+                    });
+    }
+
+    /// Calls the agent, after all earlier calls for the resource have ended; kills it at its timeout.
+    private void call(AgentCall call, Consumer<AgentResult> whenEnded) {
+        boolean isBusy =
+                calls.stream().anyMatch(it -> it.call().resource().equals(call.resource()));
+        if (isBusy) queue.add(() -> call(call, whenEnded));
+        else begin(call, whenEnded);
+    }
+
+    private void begin(AgentCall call, Consumer<AgentResult> whenEnded) {
+        Instant began = time.now();
+        Optional<Fault> fault = faults.of(call, name).or(() -> agents.hang(call));
+        Duration length = agents.duration(call, name);
+        if (fault.orElse(null) instanceof Fault.Slow(var delay)) length = length.plus(delay);
+        boolean isKilled =
+                fault.orElse(null) instanceof Fault.Hangs
+                        || fault.orElse(null) instanceof Fault.Busy
+                        || length.compareTo(call.timeout()) > 0;
+        var running = new Call(call, began, began.plus(length));
+        calls.add(running);
+        agents.begin(call, name());
+        stopMonitors(call);
+        int boot = boots;
+        int caller = callers;
+        Consumer<Supplier<AgentResult>> end =
+                outcome -> {
+                    if (boots != boot || !calls.remove(running)) return;
+                    endings.remove(running);
+                    AgentResult result = outcome.get();
+                    if (callers == caller) whenEnded.accept(result);
+                    var waiting = List.copyOf(queue);
+                    queue.clear();
+                    waiting.forEach(Runnable::run);
+                };
+        endings.put(running, new Running(fault, end));
+        time.after(
+                isKilled ? call.timeout() : length,
+                () -> end.accept(() -> isKilled ? killed(running) : ended(running, fault)));
+    }
+
+    Optional<Call> departure(String resource) {
+        return calls.stream()
+                .filter(it ->
+                        it.call().is(Task.MIGRATE_TO) && it.call().resource().equals(resource))
+                .findFirst();
+    }
+
+    Optional<Fault> fault(Call running) {
+        return Optional.ofNullable(endings.get(running)).flatMap(Running::fault);
+    }
+
+    /// The agent fails at once, as after `virsh domjobabort`. Without effect if it has ended.
+    void abort(Call running) {
+        Optional.ofNullable(endings.get(running))
+                .ifPresent(it -> it.end().accept(() -> aborted(running)));
+    }
+
+    /// The agent ends at once, as if there were no fault. Without effect if it has ended.
+    void finish(Call running) {
+        Optional.ofNullable(endings.get(running))
+                .ifPresent(it -> it.end().accept(() -> ended(running, Optional.empty())));
+    }
+
+    int boots() {
+        return boots;
+    }
+
+    private AgentResult aborted(Call running) {
+        agents.fail(running.call(), Fault.Done.NOTHING, name, time.now());
+        return result(running, ExecutionStatus.DONE, ExitCode.ERROR, "aborted");
+    }
+
+    private AgentResult killed(Call running) {
+        agents.kill(running.call(), name, running.due());
+        return result(running, ExecutionStatus.TIMED_OUT, ExitCode.ERROR, "");
+    }
+
+    private AgentResult ended(Call running, Optional<Fault> fault) {
+        if (fault.orElse(null) instanceof Fault.Fails(var done)) {
+            agents.fail(running.call(), done, name, time.now());
+            return result(running, ExecutionStatus.DONE, ExitCode.ERROR, "simulated failure");
+        }
+        String reason = agents.exitReason(running.call(), name);
+        int code = agents.perform(running.call(), name, time.now());
+        return result(running, ExecutionStatus.DONE, code, reason);
+    }
+
+    private AgentResult result(Call running, ExecutionStatus status, int code, String reason) {
+        return new AgentResult(
+                status,
+                code,
+                reason,
+                running.began(),
+                Duration.between(running.began(), time.now()));
+    }
+
+    // ---- Recurring monitors.
+
+    /// Only runs that may have another result are played.
+    void monitor(
+            AgentCall call, Duration interval, AgentResult first, Consumer<AgentResult> report) {
+        var monitor = new Monitor(call, interval, first, report);
+        monitors.put(call.resource() + "/" + interval, monitor);
+        if (first.exitCode() == ExitCode.ERROR) runSoon(monitor, Optional.empty());
+    }
+
+    void cancelMonitor(String resource, Duration interval) {
+        monitors.remove(resource + "/" + interval);
+    }
+
+    /// An operation that changes the state of the resource ends its monitors.
+    private void stopMonitors(AgentCall call) {
+        switch (call.action()) {
+            case Task.STOP, Task.MIGRATE_TO, Task.DEMOTE, Task.PROMOTE ->
+                    monitors.values()
+                            .removeIf(monitor -> monitor.call.resource().equals(call.resource()));
+            default -> {}
+        }
+    }
+
+    /// Whether a monitor will notice a change of the resource.
+    public boolean watches(String resource) {
+        return monitors.values().stream()
+                .anyMatch(monitor -> monitor.call.resource().equals(resource));
+    }
+
+    boolean watches(String resource, Duration interval) {
+        return monitors.containsKey(resource + "/" + interval);
+    }
+
+    /// Lets the next run of each monitor of the resource report what it finds, or the given exit code.
+    void reportSoon(String resource, Optional<Integer> exitCode) {
+        for (Monitor monitor : monitors.values())
+            if (monitor.call.resource().equals(resource)) runSoon(monitor, exitCode);
+    }
+
+    /// Whether a monitor is yet to report a change.
+    boolean hasNews() {
+        return monitors.values().stream().anyMatch(it -> it.dueRuns > 0);
+    }
+
+    private void runSoon(Monitor monitor, Optional<Integer> exitCode) {
+        monitor.dueRuns++;
+        time.after(
+                monitor.interval,
+                () -> {
+                    monitor.dueRuns--;
+                    if (!monitors.containsValue(monitor)) return;
+                    boolean hangs = agents.hang(monitor.call).isPresent();
+                    var status = hangs ? ExecutionStatus.TIMED_OUT : ExecutionStatus.DONE;
+                    int code =
+                            hangs
+                                    ? ExitCode.ERROR
+                                    : exitCode.orElseGet(
+                                            () -> agents.perform(monitor.call, name, time.now()));
+                    if (hangs || exitCode.isPresent()) runSoon(monitor, Optional.empty());
+                    if (status == monitor.last.status() && code == monitor.last.exitCode()) return;
+                    monitor.last = new AgentResult(status, code, "", time.now(), Duration.ZERO);
+                    monitor.report.accept(monitor.last);
+                });
+    }
+}

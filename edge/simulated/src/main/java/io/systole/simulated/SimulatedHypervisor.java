@@ -1,0 +1,107 @@
+package io.systole.simulated;
+
+import io.systole.control.migration.Hypervisor;
+import io.systole.control.report.MigrationProgress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/// The hypervisor of a simulated host. It counts rounds as QEMU 10 does: one for each pass, and after the first one more every 5 s.
+///
+/// The first pass takes two thirds of the migration. Then the backlog of a calm guest falls steadily; that of a busy one stays.
+///
+/// @param pauses of the last migration of each busy guest; shared by all hosts
+record SimulatedHypervisor(
+        SimulatedHost host,
+        SimulatedTime time,
+        SimulatedAgents agents,
+        Map<String, Duration> pauses)
+        implements Hypervisor {
+    /// How long a request takes to have its effect. A migration may end meanwhile.
+    private static final Duration REACTION = Duration.ofMillis(300);
+
+    private static final Duration CALM_PAUSE = Duration.ofMillis(80);
+
+    /// In bytes per millisecond.
+    private static final long RATE = 100_000;
+
+    private static final long ROUND_MILLIS = 5000;
+
+    /// An agent that hangs has not begun to copy.
+    private Optional<SimulatedHost.Call> copying(Guest guest) {
+        return host.departure(guest.resource())
+                .filter(it -> !(host.fault(it).orElse(null) instanceof Fault.Hangs));
+    }
+
+    private Duration neededPause(SimulatedHost.Call call) {
+        return host.fault(call).orElse(null) instanceof Fault.Busy(var pause) ? pause : CALM_PAUSE;
+    }
+
+    @Override
+    public Job job(Guest guest) {
+        return copying(guest)
+                .<Job>map(this::job)
+                .orElseGet(() ->
+                        agents.isThere(guest.resource(), host.name())
+                                ? new Idle()
+                                : new Unknown("the domain is not running", true));
+    }
+
+    private Copying job(SimulatedHost.Call call) {
+        long whole = Duration.between(call.began(), call.due()).toMillis();
+        long elapsed = Duration.between(call.began(), time.now()).toMillis();
+        long afterFirstPass = elapsed - whole * 2 / 3;
+        long backlog = Math.max(neededPause(call).toMillis(), (whole - elapsed) * 2 / 3);
+        long passes = Math.max(0, elapsed - whole) / Math.max(1, backlog);
+        MigrationProgress progress = call.progress(time.now());
+        return new Copying(
+                new MigrationProgress(
+                        progress.share(),
+                        OptionalLong.of(RATE * 1000),
+                        progress.left(),
+                        afterFirstPass < 0
+                                ? OptionalLong.empty()
+                                : OptionalLong.of(2 + passes + afterFirstPass / ROUND_MILLIS),
+                        OptionalLong.empty()),
+                backlog * RATE,
+                elapsed * RATE,
+                Duration.ofMillis(backlog));
+    }
+
+    @Override
+    public Reply allowPause(Guest guest, Duration pause) {
+        return act(
+                guest,
+                call -> {
+                    if (pause.compareTo(neededPause(call)) < 0) return;
+                    pauses.put(guest.resource(), neededPause(call));
+                    host.finish(call);
+                });
+    }
+
+    @Override
+    public Reply abort(Guest guest) {
+        return act(guest, host::abort);
+    }
+
+    private Reply act(Guest guest, Consumer<SimulatedHost.Call> effect) {
+        Optional<SimulatedHost.Call> call = copying(guest);
+        call.ifPresent(it -> time.after(REACTION, () -> effect.accept(it)));
+        return call.isPresent()
+                ? new Accepted()
+                : new Refused("libvirt reports no outgoing migration");
+    }
+
+    @Override
+    public Optional<Duration> lastPause(Guest guest) {
+        return Optional.of(Objects.requireNonNullElse(pauses.remove(guest.resource()), CALM_PAUSE));
+    }
+
+    @Override
+    public Optional<String> lastError(Guest guest) {
+        return agents.lastError(guest.resource());
+    }
+}

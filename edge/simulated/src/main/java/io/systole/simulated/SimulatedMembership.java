@@ -1,0 +1,308 @@
+package io.systole.simulated;
+
+import io.systole.control.edit.CibValues;
+import io.systole.control.quorum.Votes;
+import io.systole.control.report.FenceAction;
+import io.systole.control.report.PastFencing;
+import io.systole.model.NodeName;
+import io.systole.simulator.NodeRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// The power of the hosts and what the cluster knows of it: joining, leaving, quorum, the election of the DC, and fencing.
+public final class SimulatedMembership {
+    private static final Duration BOOT = Duration.ofSeconds(30);
+
+    /// Names the writer of a node's state. Nothing else in the CIB distinguishes a fencing from a shutdown.
+    private static final String ORIGIN = "crm-debug-origin";
+
+    private static final Duration FENCING = Duration.ofSeconds(6);
+    private static final Duration ELECTION = Duration.ofSeconds(3);
+
+    /// Time until the other hosts notice that a host is silent.
+    private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Duration LEAVING = Duration.ofSeconds(1);
+
+    private final SimulatedCluster cluster;
+    private final SimulatedTime time;
+    private final SimulatedCibManager document;
+    private final SimulatedController controller;
+    private final OrphanedMigrations orphans;
+    private final AgentAttributes attributes;
+
+    /// Booting hosts, with the number of the attempt: a loss of power cancels it.
+    private final Map<NodeName, Integer> booting = new LinkedHashMap<>();
+
+    private final List<PastFencing> fencings = new ArrayList<>();
+    private final Set<NodeName> rebooting = new HashSet<>();
+    private boolean isFencingBroken;
+    private boolean waitsForAll;
+    private int boots;
+
+    SimulatedMembership(
+            SimulatedCluster cluster,
+            SimulatedTime time,
+            SimulatedCibManager document,
+            SimulatedController controller,
+            OrphanedMigrations orphans,
+            AgentAttributes attributes) {
+        this.cluster = cluster;
+        this.time = time;
+        this.document = document;
+        this.controller = controller;
+        this.orphans = orphans;
+        this.attributes = attributes;
+    }
+
+    /// The host breaks down with everything on it, and stays down until it is repaired.
+    public void breakDown(NodeName host) {
+        cluster.host(host).setBroken(true);
+        losePower(host);
+    }
+
+    public void losePower(NodeName name) {
+        SimulatedHost host = cluster.host(name);
+        booting.remove(name);
+        if (!host.isUp()) return;
+        host.powerOff();
+        cluster.running().losePower(name, time.now());
+        orphans.notice();
+        boolean wasCoordinator = controller.coordinator().filter(name::equals).isPresent();
+        if (wasCoordinator) controller.coordinatorLost();
+        time.after(TOKEN_TIMEOUT, () -> noticeLoss(name));
+    }
+
+    private void noticeLoss(NodeName name) {
+        if (cluster.host(name).isUp() || !isMember(name)) return;
+        document.change(name, it -> setOnline(name, it, false));
+        if (cluster.isRemote(name)) cluster.resourceFaults().crash(name.value());
+        updateQuorum();
+        controller.lost(name);
+        electSoon();
+    }
+
+    public void repair(NodeName host) {
+        cluster.host(host).setBroken(false);
+        boot(host);
+    }
+
+    public void boot(NodeName name) {
+        if (cluster.host(name).isUp() || cluster.host(name).isBroken() || booting.containsKey(name))
+            return;
+        int number = ++boots;
+        booting.put(name, number);
+        time.after(
+                BOOT,
+                () -> {
+                    if (booting.getOrDefault(name, 0) == number) join(name);
+                });
+    }
+
+    void join(NodeName name) {
+        booting.remove(name);
+        if (clusterNodes().stream().noneMatch(it -> cluster.host(it).isUp())) waitsForAll = true;
+        cluster.host(name).powerOn();
+        // The failed starts of a remote node's connection are cleaned up, as its administrator
+        // would do.
+        if (cluster.isRemote(name))
+            clusterNodes().stream()
+                    .filter(this::isMember)
+                    .forEach(it -> cluster.forget(name.value(), it));
+        else recordJoin(name);
+        updateQuorum();
+        controller.changed();
+        electSoon();
+    }
+
+    private void recordJoin(NodeName name) {
+        document.change(
+                name,
+                it ->
+                        attributes.restore(
+                                name, setOnline(name, it.forget(), true).setExpected(true)));
+        controller.hostJoined();
+    }
+
+    private NodeRecord setDown(NodeName name, NodeRecord state) {
+        return setOnline(name, state.forget(), false)
+                .setExpected(false)
+                .set(ORIGIN, "peer_update_callback");
+    }
+
+    /// A remote node has no controller that joins.
+    private NodeRecord setOnline(NodeName name, NodeRecord state, boolean isOnline) {
+        boolean isRemote =
+                CibValues.nodeState(document.now(), name)
+                        .flatMap(it -> it.attribute("remote_node"))
+                        .isPresent();
+        return isRemote
+                ? state.set("in_ccm", Boolean.toString(isOnline))
+                : state.setOnline(isOnline);
+    }
+
+    /// Requests a clean shutdown; the host is off after it has left the cluster.
+    public void shutDown(NodeName host) {
+        if (!isMember(host)) return;
+        String now = Long.toString(time.now().getEpochSecond());
+        document.change(host, it -> it.setAttribute("shutdown", now));
+        controller.changed();
+        if (cluster.isRemote(host)) leaveWhenDisconnected(host);
+    }
+
+    /// No step shuts a remote node down: it goes when its connection has stopped.
+    private void leaveWhenDisconnected(NodeName host) {
+        if (isMember(host)) time.after(LEAVING, () -> leaveWhenDisconnected(host));
+        else leave(host, () -> {});
+    }
+
+    void reboot(NodeName host) {
+        rebooting.add(host);
+        shutDown(host);
+    }
+
+    void leave(NodeName name, Runnable whenDone) {
+        time.after(
+                LEAVING,
+                () -> {
+                    if (!cluster.host(name).isUp()) {
+                        whenDone.run();
+                        return;
+                    }
+                    cluster.host(name).powerOff();
+                    cluster.running().losePower(name, time.now());
+                    orphans.notice();
+                    // Unlike after fencing, the section for its histories stays.
+                    document.change(name, it -> setDown(name, it).addHistorySection());
+                    if (rebooting.remove(name)) boot(name);
+                    updateQuorum();
+                    if (controller.coordinator().filter(name::equals).isPresent()) {
+                        controller.coordinatorLost();
+                        electSoon();
+                    } else {
+                        controller.left(name);
+                        whenDone.run();
+                    }
+                });
+    }
+
+    /// Kills the host's controller, which restarts. Agents and resources on the host keep cluster.running().
+    public void killController(NodeName name) {
+        if (!cluster.host(name).isUp()) return;
+        cluster.host(name).forgetCallers();
+        boolean wasCoordinator = controller.coordinator().filter(name::equals).isPresent();
+        if (wasCoordinator) controller.coordinatorLost();
+        else controller.lost(name);
+        recordJoin(name);
+        controller.changed();
+        electSoon();
+    }
+
+    private void electSoon() {
+        if (controller.coordinator().isPresent()) return;
+        time.after(
+                ELECTION,
+                () -> {
+                    if (controller.coordinator().isPresent()) return;
+                    clusterNodes().stream()
+                            .filter(this::isMember)
+                            .filter(name -> cluster.host(name).isUp())
+                            .findFirst()
+                            .ifPresent(this::elect);
+                });
+    }
+
+    private void elect(NodeName host) {
+        document.write(document.now().with("dc-uuid", document.node(host).id()));
+        controller.elected(host);
+    }
+
+    boolean isMember(NodeName name) {
+        return CibValues.isOnline(document.now(), name);
+    }
+
+    Votes votes() {
+        return Votes.oneEach(
+                clusterNodes().stream().filter(this::isMember).toList(), clusterNodes().size());
+    }
+
+    /// As with Corosync's `two_node` and `wait_for_all`, one of two hosts has quorum alone, once it has seen the other.
+    private void updateQuorum() {
+        long members = clusterNodes().stream().filter(this::isMember).count();
+        int all = clusterNodes().size();
+        if (clusterNodes().stream().allMatch(it -> cluster.host(it).isUp())) waitsForAll = false;
+        boolean hasQuorum = all <= 2 ? members > 0 && !waitsForAll : members * 2 > all;
+        document.write(document.now().with("have-quorum", hasQuorum ? "1" : "0"));
+    }
+
+    /// From now on each attempt to fence a host fails.
+    public void breakFencing() {
+        isFencingBroken = true;
+    }
+
+    /// Fails if the configuration has no fence device.
+    void fence(NodeName target, String action, Consumer<Boolean> whenEnded) {
+        time.after(
+                FENCING,
+                () -> {
+                    boolean works = cluster.resources().hasFenceDevice() && !isFencingBroken;
+                    fencings.add(
+                            new PastFencing(
+                                    target,
+                                    FenceAction.valueOf(action.toUpperCase(Locale.ROOT)),
+                                    names().filter(host -> !host.equals(target)).findFirst(),
+                                    time.now(),
+                                    works));
+                    if (!works) {
+                        whenEnded.accept(false);
+                        return;
+                    }
+                    if (names().anyMatch(target::equals)) {
+                        losePower(target);
+                        if (!action.equals("off")) boot(target);
+                    }
+                    document.change(
+                            target, it -> setDown(target, it).set(ORIGIN, "send_stonith_update"));
+                    updateQuorum();
+                    whenEnded.accept(true);
+                });
+    }
+
+    private Stream<NodeName> names() {
+        return cluster.hosts().stream().map(SimulatedHost::name);
+    }
+
+    private List<NodeName> clusterNodes() {
+        return names().filter(it -> !cluster.isRemote(it)).toList();
+    }
+
+    /// Whether the cluster has noticed that the host is up or down.
+    boolean isKnown(SimulatedHost host) {
+        if (cluster.isRemote(host.name()) && host.isUp()) return true;
+        return host.isUp() ? isMember(host.name()) : !isMember(host.name()) && !isBooting(host);
+    }
+
+    private boolean isBooting(SimulatedHost host) {
+        return booting.containsKey(host.name());
+    }
+
+    void confirmOff(NodeName host) {
+        fencings.add(new PastFencing(host, FenceAction.OFF, Optional.empty(), time.now(), true));
+        document.change(host, it -> setDown(host, it));
+        controller.changed();
+    }
+
+    /// The latest first.
+    List<PastFencing> fencings() {
+        return List.copyOf(fencings.reversed());
+    }
+}

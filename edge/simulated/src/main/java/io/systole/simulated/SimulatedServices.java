@@ -1,0 +1,232 @@
+package io.systole.simulated;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.FailedCheck.Occasion;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.FailedCheckNotes;
+import io.systole.control.workflow.ServiceCheck;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.scheduler.migrationhistory.ServiceWait;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The services in the guests, and the packaged script that checks them.
+public final class SimulatedServices {
+
+    /// From the start of a guest until its service answers.
+    private static final Duration BOOT = Duration.ofSeconds(15);
+
+    /// For how long a check is repeated after a migration.
+    private static final Duration REPETITION = Duration.ofSeconds(15);
+
+    /// What the script reserves for noting a failure.
+    private static final Duration NOTING = Duration.ofSeconds(5);
+
+    private static final String REFUSED = "Connection refused";
+
+    private final SimulatedCluster cluster;
+    private final Set<String> fragile = new HashSet<>();
+    private final Set<String> dead = new HashSet<>();
+
+    /// They don't come up at a start either.
+    private final Set<String> broken = new HashSet<>();
+
+    /// They have migrated since their last check.
+    private final Set<String> arrived = new HashSet<>();
+
+    /// Their monitors repeat the check while they are reported as unhealthy.
+    private final Set<String> checked = new HashSet<>();
+
+    /// The checks that the script repeats in the background.
+    private final Map<String, ServiceWait> awaited = new HashMap<>();
+
+    private final SimulatedTime time;
+    private boolean isNoting;
+
+    SimulatedServices(SimulatedCluster cluster, SimulatedTime time) {
+        this.time = time;
+        this.cluster = cluster;
+    }
+
+    /// The service does not survive the VM's next migration. A restart brings it back.
+    public void killInMigration(String vm) {
+        fragile.add(vm);
+    }
+
+    /// The service is down until it is repaired.
+    public void breakDown(String vm) {
+        broken.add(vm);
+    }
+
+    public void repair(String vm) {
+        broken.remove(vm);
+        dead.remove(vm);
+        cluster.running()
+                .host(vm)
+                .ifPresent(it -> cluster.host(it).reportSoon(vm, Optional.empty()));
+    }
+
+    public boolean isUp(String vm) {
+        return !dead.contains(vm) && !broken.contains(vm);
+    }
+
+    /// Whether the VM has a check and has been started, and neither has its service answered since nor has the time for that passed.
+    public boolean isAwaited(String vm) {
+        return awaited.containsKey(vm) && cluster.running().runs(vm, awaited.get(vm).host());
+    }
+
+    boolean isAnyAwaited() {
+        return !awaited.isEmpty();
+    }
+
+    /// From now on what only a history shows is noted within a second, as by `systoled`.
+    public void keepNotes() {
+        cluster.watch(document -> {
+            if (isNoting || !FailedCheckNotes.exist(document)) return;
+            isNoting = true;
+            time.after(
+                    Duration.ofSeconds(1),
+                    () -> {
+                        isNoting = false;
+                        FailedCheckNotes.due(snapshot()).ifPresent(this::change);
+                    });
+        });
+    }
+
+    private Snapshot snapshot() {
+        return new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY);
+    }
+
+    void started(String vm) {
+        dead.remove(vm);
+    }
+
+    void migrated(String vm) {
+        if (fragile.remove(vm)) dead.add(vm);
+        arrived.add(vm);
+    }
+
+    /// How long the script makes the agent wait.
+    Duration delay(AgentCall call) {
+        Optional<ServiceCheck> check = check(call);
+        if (check.isEmpty() || call.waitsInBackground()) return Duration.ZERO;
+        Duration wanted = Duration.ZERO;
+        if (call.is(Task.START))
+            wanted = broken.contains(call.resource()) ? check.get().timeout() : BOOT;
+        else if ((call.is(Task.MIGRATE_FROM) || call.recurs())
+                && arrived.contains(call.resource())
+                && !isUp(call.resource())) wanted = REPETITION;
+        return Duration.ofMillis(
+                Math.min(
+                        wanted.toMillis(),
+                        call.timeout().toMillis()
+                                - Math.min(call.timeout().toMillis() / 3, 30_000)));
+    }
+
+    private Optional<ServiceCheck> check(AgentCall call) {
+        return call.hasScript()
+                ? ServiceCheck.of(cluster.document(), call.resource())
+                : Optional.empty();
+    }
+
+    /// Runs the script for an agent that has found its guest.
+    ///
+    /// @return false if it fails the operation
+    boolean run(AgentCall call, NodeName host) {
+        String vm = call.resource();
+        if (call.level() > 0 && !isUp(vm)) {
+            if (call.hasScript()) note(vm, host, Occasion.MIGRATION, "the service is down");
+            return false;
+        }
+        if (check(call).isEmpty() || (call.is(Task.MONITOR) && !call.recurs())) return true;
+        if (call.waitsInBackground()) await(vm, host, check(call).orElseThrow().timeout());
+        else if (call.is(Task.START)) check(vm, host, Occasion.START);
+        else if (isAwaited(vm) && !arrived.contains(vm)) return true;
+        else if (arrived.contains(vm)) check(vm, host, Occasion.MIGRATION);
+        else if (!checked.contains(vm) || isUp(vm)) check(vm, host, Occasion.OTHER);
+        return !call.recurs() || isUp(vm) || !asksForRestart(vm);
+    }
+
+    private void await(String vm, NodeName host, Duration timeout) {
+        var wait = new ServiceWait(vm, host, cluster.now().plus(timeout).plus(NOTING));
+        awaited.put(vm, wait);
+        arrived.remove(vm);
+        change(FailedCheckNotes.without(cluster.document(), vm));
+        cluster.report(
+                host, ServiceWait.attribute(vm), Long.toString(wait.until().getEpochSecond()));
+        repeat(wait, cluster.now().plus(BOOT));
+    }
+
+    private void repeat(ServiceWait wait, Instant booted) {
+        String vm = wait.resource();
+        time.after(
+                Duration.ofSeconds(1),
+                () -> {
+                    boolean isLatest = wait.equals(awaited.get(vm));
+                    boolean runs =
+                            isLatest
+                                    && isAwaited(vm)
+                                    && ServiceCheck.of(cluster.document(), vm).isPresent();
+                    boolean isOver =
+                            (isUp(vm) && !cluster.now().isBefore(booted))
+                                    || !cluster.now().plus(NOTING).isBefore(wait.until());
+                    if (runs && !isOver) {
+                        repeat(wait, booted);
+                        return;
+                    }
+                    if (runs) check(vm, wait.host(), Occasion.START);
+                    awaited.remove(vm, wait);
+                    boolean isReplaced =
+                            awaited.containsKey(vm) && awaited.get(vm).host().equals(wait.host());
+                    if (!isReplaced && cluster.host(wait.host()).isUp())
+                        cluster.withdraw(wait.host(), ServiceWait.attribute(vm));
+                });
+    }
+
+    private boolean asksForRestart(String vm) {
+        var observed = snapshot().observe();
+        return observed.failedChecks().stream()
+                        .anyMatch(it ->
+                                it.resource().equals(vm) && it.occasion() == Occasion.MIGRATION)
+                && observed.metaAttribute(vm, "on-migration-check-fail")
+                        .equals(Optional.of("restart"));
+    }
+
+    /// The note of an earlier failure stays.
+    Optional<FailedCheck> checkNow(String vm, NodeName host) {
+        return FailedCheckNotes.noted(cluster.document()).stream()
+                .filter(it -> it.resource().equals(vm) && !isUp(vm))
+                .findFirst()
+                .or(() -> check(vm, host, Occasion.OTHER));
+    }
+
+    /// @return empty if it has passed
+    private Optional<FailedCheck> check(String vm, NodeName host, Occasion occasion) {
+        checked.add(vm);
+        arrived.remove(vm);
+        if (isUp(vm)) {
+            change(FailedCheckNotes.without(cluster.document(), vm));
+            return Optional.empty();
+        }
+        String spec = ServiceCheck.of(cluster.document(), vm).orElseThrow().spec();
+        return Optional.of(note(vm, host, occasion, spec + ": " + REFUSED));
+    }
+
+    private FailedCheck note(String vm, NodeName host, Occasion occasion, String output) {
+        var failure = new FailedCheck(vm, host, cluster.now(), occasion, true, output);
+        change(FailedCheckNotes.with(cluster.document(), failure));
+        return failure;
+    }
+
+    private void change(Element changed) {
+        cluster.change(cluster.document(), changed);
+    }
+}

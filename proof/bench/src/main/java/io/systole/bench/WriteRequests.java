@@ -1,0 +1,103 @@
+package io.systole.bench;
+
+import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import io.systole.cib.xml.CibWriter;
+import io.systole.model.Policy;
+import io.systole.pacemaker.wire.HeaderLayout;
+import io.systole.pacemaker.wire.MessageWriter;
+import io.systole.simulator.Modification;
+import io.systole.simulator.Modification.Switch;
+import io.systole.simulator.Simulation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+
+/// Writes what a controller asks on an eventful day, as messages for [SendRequests]: `WriteRequests HOSTS VMS FOLDER`. There is a
+/// directory for each policy.
+///
+/// Each document is the one before with its plan carried out, and with the next event.
+public final class WriteRequests {
+    private static final Instant NOW = Instant.ofEpochSecond(Long.parseLong(StatusWriter.NOW));
+
+    private WriteRequests() {}
+
+    public static void main(String[] arguments) throws IOException {
+        if (arguments.length != 3) {
+            System.err.println("usage: WriteRequests HOSTS VMS FOLDER");
+            System.exit(64);
+        }
+        var shape = ClusterShape.of(Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]));
+        Cib cib =
+                new BenchmarkRun(GeneratedCib.text(shape).getBytes(StandardCharsets.UTF_8)).read();
+        int number = 0;
+        int epoch = 1;
+        for (List<Modification> event : events(shape)) {
+            number++;
+            if (event.stream().anyMatch(Modification.Standby.class::isInstance)) epoch++;
+            cib = Simulation.modified(cib, event, NOW);
+            Element document =
+                    cib.root()
+                            .without("execution-date")
+                            .with("epoch", "" + epoch)
+                            .with("num_updates", "" + number);
+            for (Policy policy : Policy.values()) {
+                String name = policy.toString();
+                String text = question(number, under(name, document));
+                var frames =
+                        MessageWriter.request(
+                                HeaderLayout.UNTIL_3_0_0, number, text, SendRequests.BUFFER_SIZE);
+                Path directory = Files.createDirectories(Path.of(arguments[2], name));
+                Files.write(directory.resolve("%02d".formatted(number)), frames.getFirst());
+            }
+            cib = Simulation.after(Simulation.schedule(cib, List.of(), Policy.PACEMAKER, NOW));
+        }
+    }
+
+    /// A host is lost, which is what a new DC asks first; all is calm; the host returns; another one is drained; it is back in
+    /// service; all is calm.
+    private static List<List<Modification>> events(ClusterShape shape) {
+        int inStandby = new ClusterLayout(shape).drained();
+        String lost = GeneratedNames.host(shape.hosts() - 1);
+        String drained = GeneratedNames.host(1);
+        return List.of(
+                List.of(
+                        new Modification.Standby(GeneratedNames.host(inStandby), Switch.OFF),
+                        new Modification.NodeFail(lost)),
+                List.of(),
+                List.of(new Modification.NodeUp(lost)),
+                List.of(new Modification.Standby(drained, Switch.ON)),
+                List.of(new Modification.Standby(drained, Switch.OFF)),
+                List.of());
+    }
+
+    private static Element under(String policy, Element document) {
+        return document.changingChild(
+                "configuration",
+                all ->
+                        all.changingChild(
+                                "crm_config",
+                                options ->
+                                        options.changingChild(
+                                                "cluster_property_set",
+                                                set ->
+                                                        TreeEdit.pair(
+                                                                set,
+                                                                "scheduling-policy",
+                                                                policy))));
+    }
+
+    /// A controller does not indent.
+    private static String question(int number, Element document) {
+        return ("<q t=\"crmd\" subt=\"request\" crm_task=\"pe_calc\" crm_sys_to=\"pengine\" crm_sys_from=\"crmd\""
+                        + " reference=\"%d\" version=\"%s\"><crm_xml>%s</crm_xml></q>")
+                .formatted(
+                        number,
+                        StatusWriter.FEATURES,
+                        CibWriter.write(document).replaceAll("\n *", ""));
+    }
+}

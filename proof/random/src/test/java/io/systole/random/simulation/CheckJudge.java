@@ -1,0 +1,89 @@
+package io.systole.random.simulation;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.FailedCheckNotes;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.simulated.SimulatedCluster;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// No option erases what a check has found: a VM whose service is down stays reported until it is restarted or cleaned up.
+final class CheckJudge {
+
+    private final SimulatedCluster cluster;
+    private final Consumer<String> broken;
+
+    /// The VMs whose failed check the CIB has shown, with the number of their starts by then.
+    private final Map<String, Integer> found = new HashMap<>();
+
+    private final Set<String> seen = new HashSet<>();
+    private boolean isWatching;
+
+    CheckJudge(SimulatedCluster cluster, Consumer<String> broken) {
+        this.cluster = cluster;
+        this.broken = broken;
+    }
+
+    void watch() {
+        if (isWatching) return;
+        isWatching = true;
+        cluster.services().keepNotes();
+        cluster.watch(document -> document.everything().forEach(this::notice));
+    }
+
+    private void notice(Element element) {
+        for (Element child : element.children()) {
+            if (element.is("lrm_resource") && isFailedCheck(child))
+                notice(element.id(), child.attribute("transition-key", ""));
+            if (element.is("primitive"))
+                child.children("nvpair")
+                        .filter(it -> it.attribute("name", "").equals("systole-unhealthy"))
+                        .forEach(it -> notice(element.id(), it.attribute("value", "")));
+        }
+    }
+
+    private static boolean isFailedCheck(Element entry) {
+        return entry.attribute("transition-key", "").matches("1020\\d{6}:.*")
+                && entry.attribute("rc-code", "").equals("1");
+    }
+
+    private void notice(String vm, String evidence) {
+        if (seen.add(vm + evidence) && !cluster.services().isUp(vm)) found.put(vm, starts(vm));
+    }
+
+    private int starts(String vm) {
+        return cluster.running().measured(vm, cluster.now()).starts();
+    }
+
+    void dismissed(String vm) {
+        found.remove(vm);
+    }
+
+    /// Until `systoled` has written its note, only the host's history has the failure. `docs/reference/vms.md` names this limit.
+    void historyLost(NodeName host) {
+        var noted =
+                FailedCheckNotes.noted(cluster.document()).stream()
+                        .map(FailedCheck::resource)
+                        .toList();
+        found.keySet().removeIf(vm -> cluster.running().runs(vm, host) && !noted.contains(vm));
+    }
+
+    void atRest() {
+        if (!isWatching) return;
+        var observed =
+                new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY).observe();
+        List<String> reported =
+                observed.failedChecks().stream().map(FailedCheck::resource).toList();
+        found.entrySet().removeIf(it -> it.getValue() != starts(it.getKey()));
+        for (var vm : observed.primitives())
+            if (found.containsKey(vm.id()) && !vm.nodes().isEmpty() && !reported.contains(vm.id()))
+                broken.accept("the failed check of %s is no longer reported".formatted(vm.id()));
+    }
+}

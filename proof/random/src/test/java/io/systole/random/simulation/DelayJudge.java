@@ -1,0 +1,116 @@
+package io.systole.random.simulation;
+
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.simulated.AgentCall;
+import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Recoveries are timely, and no wait of our own blocks the cluster.
+///
+/// An idle cluster spends no time on migrations. So the delay of a recovery is the time in which the VM was down while nothing but
+/// migrations ran. It counts once the VM starts, because only then is it certain that it could be recovered.
+/// `docs/reference/continuity.md` lists the migrations that a recovery may wait for.
+final class DelayJudge {
+    private static final Duration ALLOWANCE = Duration.ofMinutes(1);
+
+    /// For the agent's own work, and the repetition of a check after a migration.
+    private static final Duration LONGEST_WITH_SCRIPT = Duration.ofSeconds(20);
+
+    /// A VM that is started more often within that time keeps failing, and must not hold up a drain.
+    private static final int MOST_STARTS = 3;
+
+    private static final Duration MEMORY = Duration.ofHours(1);
+
+    private final SimulatedCluster cluster;
+    private final Layout layout;
+    private final Health health;
+    private final Consumer<String> broken;
+    private final Map<String, Duration> delays = new HashMap<>();
+    private final Map<String, List<Instant>> starts = new HashMap<>();
+
+    DelayJudge(SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
+        this.cluster = cluster;
+        this.layout = layout;
+        this.health = health;
+        this.broken = broken;
+    }
+
+    /// Something has happened that may make a VM recoverable which was not.
+    void reset() {
+        delays.clear();
+    }
+
+    /// To be called before time passes in which nothing changes.
+    void passes(Duration time) {
+        var migrations = new ArrayList<AgentCall>();
+        boolean isOnlyMigrating = true;
+        for (SimulatedHost host : cluster.hosts())
+            for (SimulatedHost.Call running : host.calls()) {
+                checkScript(running);
+                if (running.call().is(Task.MIGRATE_TO) && mayGiveWay(running, host.name()))
+                    migrations.add(running.call());
+                else isOnlyMigrating = false;
+            }
+        if (!health.isSupervised || !isOnlyMigrating || migrations.isEmpty()) return;
+        for (String vm : layout.machines())
+            if (isNoticeablyDown(vm) && migrations.stream().noneMatch(it -> mayNeed(vm, it)))
+                delays.merge(vm, time, Duration::plus);
+    }
+
+    void called(AgentCall call) {
+        if (!call.is(Task.START)) return;
+        health.unwatched.remove(call.resource());
+        Duration delay = delays.remove(call.resource());
+        List<Instant> earlier = starts.computeIfAbsent(call.resource(), _ -> new ArrayList<>());
+        earlier.removeIf(it -> it.plus(MEMORY).isBefore(cluster.now()));
+        earlier.add(cluster.now());
+        if (delay != null && earlier.size() <= MOST_STARTS && delay.compareTo(ALLOWANCE) > 0)
+            broken.accept(
+                    "%s was down for %d s longer than in an idle cluster"
+                            .formatted(call.resource(), delay.toSeconds()));
+    }
+
+    private void checkScript(SimulatedHost.Call running) {
+        AgentCall call = running.call();
+        Duration length = Duration.between(running.began(), running.due());
+        if (call.hasScript()
+                && !call.is(Task.MIGRATE_TO)
+                && !call.is(Task.STOP)
+                && length.compareTo(LONGEST_WITH_SCRIPT) > 0)
+            broken.accept(
+                    "the %s of %s blocks the cluster for %d s"
+                            .formatted(call.action(), call.resource(), length.toSeconds()));
+    }
+
+    /// It copies, its host has no deadline, and the DC that began it still waits for it.
+    private boolean mayGiveWay(SimulatedHost.Call migration, NodeName source) {
+        return !health.leaving.contains(source)
+                && !health.unclean.contains(source)
+                && !health.hanging.contains(migration.call().resource())
+                && migration.began().isAfter(health.lastControllerLoss);
+    }
+
+    private boolean isNoticeablyDown(String vm) {
+        return cluster.running().hosts(vm).isEmpty()
+                && layout.monitored().contains(vm)
+                && !health.unwatched.contains(vm);
+    }
+
+    /// The migration may make room for the VM, or take another VM off storage that has failed.
+    private boolean mayNeed(String vm, AgentCall migration) {
+        return layout.hasUtilization()
+                || layout.bound().containsAll(List.of(vm, migration.resource()))
+                || layout.disks().stream()
+                        .anyMatch(it ->
+                                it.machine().equals(migration.resource())
+                                        && health.everFailed.contains(it.resource()));
+    }
+}

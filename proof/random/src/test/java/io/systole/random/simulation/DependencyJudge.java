@@ -1,0 +1,77 @@
+package io.systole.random.simulation;
+
+import io.systole.model.Task;
+import io.systole.simulated.AgentCall;
+import io.systole.simulated.SimulatedCluster;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// Dependencies hold: when a resource boots anew, each dependant boots after it, and not before its service answers.
+/// `docs/reference/continuity.md` lists the exceptions.
+final class DependencyJudge {
+    private final SimulatedCluster cluster;
+    private final Layout layout;
+    private final Health health;
+    private final Consumer<String> broken;
+    private final Map<String, Integer> boots = new HashMap<>();
+
+    /// The dependants that have outlived a boot of their dependency.
+    private final Map<String, String> outdated = new TreeMap<>();
+
+    DependencyJudge(
+            SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
+        this.cluster = cluster;
+        this.layout = layout;
+        this.health = health;
+        this.broken = broken;
+    }
+
+    /// To be called whenever time has passed. After a failed stop a dependant may be blocked.
+    void update() {
+        outdated.keySet().removeIf(it -> !runs(it));
+        var booted = new ArrayList<String>();
+        for (String resource : layout.singles()) {
+            int starts = cluster.running().measured(resource, cluster.now()).starts();
+            if (starts > boots.getOrDefault(resource, 0)) booted.add(resource);
+            boots.put(resource, starts);
+        }
+        booted.forEach(outdated::remove);
+        for (Dependency it : layout.dependencies())
+            if (it.restarts()
+                    && booted.contains(it.first())
+                    && runs(it.then())
+                    && !health.hasUnmanaged
+                    && health.unclean.isEmpty()) outdated.put(it.then(), it.first());
+    }
+
+    void called(AgentCall call) {
+        if (!call.is(Task.START) || runs(call.resource())) return;
+        for (Dependency it : layout.dependencies())
+            if (it.then().equals(call.resource())
+                    && cluster.services().isAwaited(it.first())
+                    && !health.unawaited.contains(it.first()))
+                broken.accept(
+                        "%s starts before the service of %s answers"
+                                .formatted(it.then(), it.first()));
+    }
+
+    void atRest() {
+        outdated.forEach((then, first) -> {
+            if (!health.hasUnmanaged && !layout.blocksOnFailure() && canStart(then))
+                broken.accept(
+                        "%s has booted anew, but its dependant %s has not".formatted(first, then));
+        });
+    }
+
+    private boolean canStart(String resource) {
+        return layout.dependencies().stream()
+                .allMatch(it -> !it.then().equals(resource) || runs(it.first()));
+    }
+
+    private boolean runs(String resource) {
+        return !cluster.running().hosts(resource).isEmpty();
+    }
+}

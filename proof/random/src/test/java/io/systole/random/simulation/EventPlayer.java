@@ -1,0 +1,245 @@
+package io.systole.random.simulation;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.MigrationRule;
+import io.systole.control.edit.PlacementPin;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.migration.AbortPolicy;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.FailedCheckNotes;
+import io.systole.control.workflow.ForcedMigrations;
+import io.systole.control.workflow.ServiceCheck;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.scheduler.observe.RunningMigration;
+import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// Carries out the [Event]s that change the cluster or make it fail, and notes in [Health] what follows from them.
+record EventPlayer(
+        SimulatedCluster cluster,
+        Layout layout,
+        Health health,
+        EventJudge events,
+        CheckJudge checks) {
+    void perform(Event event) {
+        Instant now = cluster.now();
+        switch (event.kind()) {
+            case NEXT -> throw new IllegalArgumentException("only a script decides outcomes");
+            case SETTLE,
+                    WAIT,
+                    WITHOUT,
+                    FOLLOW_UP,
+                    EXPECT_CONTROL,
+                    EXPECT_SERVICE,
+                    EXPECT_DRAINS,
+                    RECOVER,
+                    TRY_LOSS,
+                    TRY_SHUTDOWN ->
+                    throw new IllegalArgumentException(event + " is for the judges");
+            case DRAIN -> drain(event.host(0));
+            case UNDRAIN -> {
+                health.drained.remove(event.host(0));
+                change(it -> Drain.end(it, event.host(0), now));
+            }
+            case MIGRATE ->
+                    change(it -> MigrationRule.begin(it, event.text(0), event.host(1), now));
+            case BAN -> {
+                health.banned.add(new Health.Place(event.text(0), event.host(1)));
+                var ban =
+                        new PlacementPin(PlacementPin.Kind.AVOID, event.host(1), Optional.empty());
+                change(it -> ban.in(it, event.text(0)));
+            }
+            case UNMANAGE -> {
+                health.hasUnmanaged = true;
+                change(it -> ResourceSettings.managed(it, event.text(0), false));
+            }
+            case RELEASE_ALL -> {
+                for (String resource : layout.resources())
+                    change(it ->
+                            ResourceSettings.managed(
+                                    PlacementPin.removed(it, resource), resource, true));
+            }
+            case CLEAN_UP -> {
+                forgetHistory(event.text(0));
+                cluster.cleanUp(event.text(0));
+                change(it -> FailedCheckNotes.without(it, event.text(0)));
+                checks.dismissed(event.text(0));
+            }
+            case SET_PARAMETER -> {
+                if (event.text(1).equals("config")) health.faulty.add(event.text(0));
+                change(it ->
+                        ResourceSettings.withParameter(
+                                it, event.text(0), event.text(1), event.text(2)));
+            }
+            case CRASH -> {
+                health.faulty.add(event.text(0));
+                cluster.resourceFaults()
+                        .crash(event.text(0))
+                        .filter(it -> !it.isNoticed())
+                        .ifPresent(_ -> health.unwatched.add(event.text(0)));
+                if (hasPausedCopy(event.text(0))) health.frozen.add(event.text(0));
+            }
+            case ABORT, ABORT_TOO_LATE ->
+                    abortable(event.text(0))
+                            .ifPresent(migration -> {
+                                health.everFailed.add(migration.resource());
+                                if (event.kind() == Event.Kind.ABORT)
+                                    health.failedDepartures.put(
+                                            migration.resource(), migration.source());
+                                cluster.resourceFaults()
+                                        .abortMigration(
+                                                migration.resource(),
+                                                event.kind() == Event.Kind.ABORT);
+                            });
+            case REMOVE_XML -> {
+                health.everFailed.add(event.text(0));
+                cluster.resourceFaults().removeDefinition(event.text(0), event.host(1));
+            }
+            case RESTORE_XML ->
+                    cluster.resourceFaults().restoreDefinition(event.text(0), event.host(1));
+            case REPORT_FACTS ->
+                    cluster.facts().start(Duration.ofMillis(Long.parseLong(event.text(0))));
+            case FREEZE_FACTS -> {
+                health.hasStaleFacts = true;
+                cluster.facts().freeze(event.host(0));
+            }
+            case FORCE -> {
+                health.forced.add(event.text(0));
+                change(it ->
+                        ForcedMigrations.noted(
+                                new Snapshot(it, now, _ -> Policy.CONTINUITY),
+                                List.of(event.text(0))));
+            }
+            case START_BY_HAND ->
+                    cluster.resourceFaults().startByHand(event.text(0), event.host(1));
+            case DESTROY -> cluster.resourceFaults().crash(event.text(0), event.host(1));
+            case CHECK -> addCheck(event.text(0), event.text(1));
+            case LOSE_SERVICE -> cluster.services().killInMigration(event.text(0));
+            case BREAK_SERVICE -> cluster.services().breakDown(event.text(0));
+            case SUPERVISE -> supervise();
+            case INCOMPATIBLE ->
+                    health.incompatible.add(new Health.Place(event.text(0), event.host(1)));
+
+            case SICKEN -> {
+                health.faulty.add(event.text(0));
+                health.everFailed.add(event.text(0));
+                cluster.resourceFaults().makeUnhealthy(event.text(0));
+            }
+            case FALSE_ALARM -> falseAlarm(event.text(0), Integer.parseInt(event.text(1)));
+            case LOSE_POWER -> {
+                health.disturbed.add(event.host(0));
+                cluster.membership().losePower(event.host(0));
+                health.forgotten.stream().filter(this::hasPausedCopy).forEach(health.frozen::add);
+            }
+            case SHUT_DOWN -> {
+                if (health.leaving.add(event.host(0))
+                        || !CibValues.isShuttingDown(cluster.document(), event.host(0)))
+                    health.shutdowns.put(event.host(0), now);
+                cluster.membership().shutDown(event.host(0));
+            }
+            case KILL_CONTROLLER -> killController(cluster.host(event.host(0)));
+            case BOOT_ALL ->
+                    cluster.hosts().forEach(host -> cluster.membership().boot(host.name()));
+        }
+    }
+
+    Optional<RunningMigration> abortable(String vm) {
+        if (!cluster.migrations().containsKey(vm)) return Optional.empty();
+        var now = new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY);
+        return now.observe()
+                .runningMigration(vm)
+                .filter(it -> AbortPolicy.obstacle(it, now).isEmpty());
+    }
+
+    private void supervise() {
+        health.isSupervised = true;
+        cluster.superviseMigrations();
+        for (String vm : layout.machines())
+            change(it -> ResourceSettings.changing(it, vm, resource -> withLongTimeout(resource)));
+    }
+
+    private static Element withLongTimeout(Element vm) {
+        var operation =
+                Element.of("op", "id", vm.id() + "-long", "name", "migrate_to", "interval", "0");
+        return TreeEdit.child(
+                vm,
+                it -> it.is("operations"),
+                Element.of("operations"),
+                all ->
+                        TreeEdit.child(
+                                all,
+                                it -> it.attribute("name", "").equals("migrate_to"),
+                                operation,
+                                it -> it.with("timeout", "20m")));
+    }
+
+    private void addCheck(String vm, String script) {
+        checks.watch();
+        if (script.equals("packaged")) {
+            var check = new ServiceCheck("tcp://db:3306", ServiceCheck.USUAL_TIMEOUT);
+            change(it -> check.in(new Snapshot(it, cluster.now(), _ -> Policy.CONTINUITY), vm));
+            return;
+        }
+        change(it -> ResourceSettings.with(it, vm, "migration-check", "20"));
+        change(it ->
+                ResourceSettings.withParameter(
+                        it,
+                        vm,
+                        "monitor_scripts",
+                        script.equals("own") ? "/bin/own" : ServiceCheck.SCRIPT));
+    }
+
+    void drain(NodeName host) {
+        health.drained.add(host);
+        change(it -> Drain.begin(it, host, cluster.now()));
+    }
+
+    /// Only the history distinguishes a paused copy from the VM itself.
+    private void forgetHistory(String resource) {
+        if (!hasPausedCopy(resource) || !health.everFailed.contains(resource)) return;
+        health.faulty.add(resource);
+        health.forgotten.add(resource);
+        if (cluster.running().hosts(resource).isEmpty()) health.frozen.add(resource);
+    }
+
+    boolean hasPausedCopy(String resource) {
+        var running = cluster.running();
+        return cluster.hosts().stream()
+                .map(SimulatedHost::name)
+                .anyMatch(host -> running.isThere(resource, host) && !running.runs(resource, host));
+    }
+
+    private void falseAlarm(String resource, int timeouts) {
+        health.alarms.merge(resource, 1, Integer::sum);
+        if (timeouts == 0) cluster.resourceFaults().falseAlarm(resource);
+        else cluster.resourceFaults().hangMonitor(resource, timeouts);
+    }
+
+    private void killController(SimulatedHost host) {
+        // The end of a stop that is under way is never reported.
+        for (SimulatedHost.Call call : host.calls())
+            if (call.call().is(Task.STOP)) health.faulty.add(call.call().resource());
+        layout.machines().forEach(this::forgetHistory);
+        health.lastControllerLoss = cluster.now();
+        events.dropped(host.name());
+        health.unawaited.addAll(cluster.running().on(host.name()));
+        checks.historyLost(host.name());
+        health.leaving.remove(host.name());
+        cluster.membership().killController(host.name());
+    }
+
+    private void change(UnaryOperator<Element> edit) {
+        Element document = cluster.document();
+        cluster.change(document, edit.apply(document));
+    }
+}

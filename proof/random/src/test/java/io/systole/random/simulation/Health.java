@@ -1,0 +1,77 @@
+package io.systole.random.simulation;
+
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// What has really gone wrong in a cluster. The judges excuse only what follows from it.
+final class Health {
+    /// Resources that have crashed or failed since their last start.
+    final Set<String> faulty = new HashSet<>();
+
+    final Set<String> everFailed = new HashSet<>();
+
+    /// Those that have ever been [#faulty].
+    final Set<String> everFaulty = new HashSet<>();
+
+    record Place(String resource, NodeName host) {}
+
+    final Set<Place> banned = new HashSet<>();
+
+    /// Each migration there fails.
+    final Set<Place> incompatible = new HashSet<>();
+
+    /// Whether migrations take long, and `systoled` supervises them.
+    boolean isSupervised;
+
+    /// Resources that have crashed while they had no monitor, such as between two steps of a migration.
+    final Set<String> unwatched = new HashSet<>();
+
+    /// VMs whose last `migrate_to` hangs before it copies anything, so that there is nothing to abort.
+    final Set<String> hanging = new HashSet<>();
+
+    /// Of the DC, or by a restart. A migration that began earlier may be supervised by nobody.
+    Instant lastControllerLoss = Instant.EPOCH;
+
+    /// When each host was last told to shut down.
+    final Map<NodeName, Instant> shutdowns = new HashMap<>();
+
+    /// VMs whose host has forgotten that their service is awaited, with the restart of its controller.
+    final Set<String> unawaited = new HashSet<>();
+
+    /// The sources of the VMs whose last `migrate_to` was reported as failed. Only the source can tell whether a copy on the target
+    /// is complete, so that is stopped if the source is lost or fenced.
+    final Map<String, NodeName> failedDepartures = new HashMap<>();
+
+    /// The number of false alarms, by resource.
+    final Map<String, Integer> alarms = new HashMap<>();
+
+    /// VMs that may migrate to an unfit host.
+    final Set<String> forced = new HashSet<>();
+
+    /// Whether a `systoled` has been frozen.
+    boolean hasStaleFacts;
+
+    /// Whether a resource has been set to unmanaged.
+    boolean hasUnmanaged;
+
+    /// Hosts that have lost their power, which the plan under way may not know.
+    final Set<NodeName> disturbed = new HashSet<>();
+
+    final Set<NodeName> drained = new HashSet<>();
+
+    /// Hosts on which a stop has failed. Nothing begins there until they are fenced.
+    final Set<NodeName> unclean = new HashSet<>();
+
+    /// Hosts that were told to shut down, and have not started again.
+    final Set<NodeName> leaving = new HashSet<>();
+
+    /// VMs whose history was erased while a paused copy of them existed.
+    final Set<String> forgotten = new HashSet<>();
+
+    /// VMs of which a paused copy was left when the guest itself died, or is all that remains of one without a history. Only `migration-check` can detect the copy.
+    final Set<String> frozen = new HashSet<>();
+}

@@ -1,0 +1,399 @@
+package io.systole.random.simulation;
+
+import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibWriter;
+import io.systole.control.facts.PublishedFacts;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.PendingChanges;
+import io.systole.model.Behavior;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.random.continuity.Invariants;
+import io.systole.scheduler.LiveScheduler;
+import io.systole.simulated.AgentCall;
+import io.systole.simulated.Fault;
+import io.systole.simulated.Faults;
+import io.systole.simulated.SchedulerCall;
+import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
+import io.systole.transition.TransitionGraph;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// A simulated cluster under `continuity` in which each plan, each operation and each statement is judged. Every method throws
+/// a [Finding] at the first broken promise.
+final class JudgedCluster {
+    /// An undisturbed cluster settles within so many transitions.
+    private static final int TRANSITIONS_TO_SETTLE = 150;
+
+    private static final int MAX_STEPS_IN_PLACE = 1000;
+    private static final Fault LONG_MIGRATION = new Fault.Slow(Duration.ofMinutes(10));
+
+    private static final Duration SOON = Duration.ofSeconds(61);
+
+    /// A plan that is the first of several asks for the next one within this time.
+    private static final Duration NEXT_PLAN = Duration.ofSeconds(3);
+
+    /// A plan that has passed.
+    ///
+    /// @param verdict empty if the scheduler has nothing to do
+    record Plan(TransitionGraph graph, Optional<Invariants> verdict) {}
+
+    private final Element configuration;
+    private final long pace;
+    private final Faults faults;
+    private final Layout layout;
+    private final SimulatedCluster cluster;
+    private final Health health = new Health();
+    private final OperationJudge operations;
+    private final EventJudge events;
+    private final StatusJudge status;
+    private final TimelineJudge timeline;
+    private final CheckJudge checks;
+    private final DependencyJudge dependencies;
+    private final DelayJudge delays;
+    private final RequestJudge requests;
+    private final EventPlayer player;
+    private final ScriptRecorder recorder;
+    private final EventLog log = new EventLog();
+
+    private final List<Plan> plans = new ArrayList<>();
+    private Optional<Invariants> lastCheck = Optional.empty();
+    private Element planned = Element.of("cib");
+    private Instant plannedAt = Instant.EPOCH;
+    private Policy policy = Policy.CONTINUITY;
+    private int transitionsAtRest;
+    private int stepsInPlace;
+
+    /// Switches all hosts on.
+    JudgedCluster(Element configuration, long pace, Faults faults) {
+        this.configuration = configuration;
+        this.pace = pace;
+        this.faults = faults;
+        layout = Layout.of(configuration);
+        cluster =
+                new SimulatedCluster(
+                        configuration,
+                        SimulatedCluster.Setup.usual(pace).with(this::called).with(this::decide));
+        operations = new OperationJudge(layout, cluster.running(), health, this::broken);
+        events = new EventJudge(cluster, health, this::broken);
+        status = new StatusJudge(cluster, layout, health, this::pass, this::broken);
+        timeline = new TimelineJudge(cluster, layout, health, this::broken);
+        dependencies = new DependencyJudge(cluster, layout, health, this::broken);
+        delays = new DelayJudge(cluster, layout, health, this::broken);
+        requests = new RequestJudge(cluster, layout, health, this::broken);
+        checks = new CheckJudge(cluster, this::broken);
+        player = new EventPlayer(cluster, layout, health, events, checks);
+        recorder = new ScriptRecorder(cluster.now());
+        cluster.powerOn();
+    }
+
+    SimulatedCluster cluster() {
+        return cluster;
+    }
+
+    Layout layout() {
+        return layout;
+    }
+
+    Health health() {
+        return health;
+    }
+
+    StatusJudge status() {
+        return status;
+    }
+
+    List<Plan> plans() {
+        return List.copyOf(plans);
+    }
+
+    /// Takes over the first plans of another run that begins alike, to save their time.
+    void reuse(List<Plan> known) {
+        plans.addAll(known);
+    }
+
+    /// What has happened so far.
+    Script script() {
+        return new Script(configuration, pace, recorder.events());
+    }
+
+    // ---- Time.
+
+    enum Progress {
+        BUSY,
+        /// The operator's daemon has continued a request.
+        FOLLOWED_UP,
+        AT_REST
+    }
+
+    /// Advances to the next thing that happens.
+    Progress step() {
+        var leaving = operations.machinesOnLeavingHosts();
+        stepsInPlace =
+                cluster.nextEvent().isAfter(cluster.now()) || cluster.isIdle()
+                        ? 0
+                        : stepsInPlace + 1;
+        if (stepsInPlace > MAX_STEPS_IN_PLACE) broken("the controller is stuck");
+        var carriedOut = lastCheck;
+        advance(cluster.nextEvent());
+        leaving.forEach((vm, host) -> {
+            if (!cluster.host(host).isUp() && carriedOut.filter(it -> it.isGone(host)).isEmpty())
+                broken("%s has shut down while %s ran there".formatted(host, vm));
+        });
+        recorder.stepped();
+        operations.checkEffects(cluster.now());
+        if (isIdleFor(NEXT_PLAN)) status.checkMonitors();
+        if (!isSettled()) {
+            if (transitionsSinceRest() > TRANSITIONS_TO_SETTLE)
+                broken("the cluster does not settle");
+            return Progress.BUSY;
+        }
+        if (followUp()) {
+            recorder.reached(cluster.now());
+            recorder.add(Event.of(Event.Kind.FOLLOW_UP), cluster.now());
+            return Progress.FOLLOWED_UP;
+        }
+        checks.atRest();
+        dependencies.atRest();
+        transitionsAtRest = cluster.transitions();
+        recorder.add(Event.of(Event.Kind.SETTLE), cluster.now());
+        return Progress.AT_REST;
+    }
+
+    private void pass(Duration time) {
+        Instant end = cluster.now().plus(time);
+        advance(cluster.now());
+        while (cluster.nextEvent().isAfter(cluster.now()) && cluster.nextEvent().isBefore(end))
+            advance(cluster.nextEvent());
+        advance(end);
+    }
+
+    /// @param next not after the next event
+    private void advance(Instant next) {
+        delays.passes(Duration.between(cluster.now(), next));
+        health.everFaulty.addAll(health.faulty);
+        var dc = cluster.coordinator();
+        long members = members();
+        List<SimulatedHost.Call> calls =
+                cluster.hosts().stream().flatMap(it -> it.calls().stream()).toList();
+        cluster.runTo(next);
+        if (!cluster.coordinator().equals(dc)) health.lastControllerLoss = next;
+        if (members() > members) delays.reset();
+        if (health.isSupervised) calls.forEach(this::noticeAbort);
+        dependencies.update();
+        requests.checkShutdowns();
+    }
+
+    private long members() {
+        return cluster.hosts().stream().filter(SimulatedHost::isUp).count();
+    }
+
+    private void noticeAbort(SimulatedHost.Call call) {
+        String vm = call.call().resource();
+        if (!call.call().is(Task.MIGRATE_TO)
+                || !call.due().isAfter(cluster.now())
+                || cluster.migrations().containsKey(vm)) return;
+        health.everFailed.add(vm);
+        cluster.running().host(vm).ifPresent(source -> health.failedDepartures.put(vm, source));
+    }
+
+    /// The judgement costs several plans, so a random walk leaves it out at times.
+    void judgeAtRest() {
+        events.atRest();
+        timeline.atRest();
+        status.atRest();
+        if (!health.drained.isEmpty())
+            requests.checkReport(
+                    ClusterView.withoutAdvice(
+                            new Snapshot(
+                                    cluster.document(),
+                                    cluster.now(),
+                                    _ -> Policy.CONTINUITY,
+                                    cluster.reports())));
+    }
+
+    int transitionsSinceRest() {
+        return cluster.transitions() - transitionsAtRest;
+    }
+
+    boolean isSettled() {
+        return isIdleFor(SOON);
+    }
+
+    /// No host is up, and none will boot by itself.
+    boolean isSwitchedOff() {
+        return cluster.hosts().stream().noneMatch(SimulatedHost::isUp)
+                && cluster.nextEvent().equals(cluster.now());
+    }
+
+    private boolean isIdleFor(Duration time) {
+        return cluster.isIdle()
+                && cluster.recheck().filter(cluster.now().plus(time)::isAfter).isEmpty();
+    }
+
+    private boolean followUp() {
+        if (!PendingChanges.isAwaited(cluster.document())) return false;
+        var view =
+                ClusterView.withoutAdvice(
+                        new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY));
+        Optional<Element> due = PendingChanges.due(view);
+        due.ifPresent(changed -> cluster.change(cluster.document(), changed));
+        return due.isPresent();
+    }
+
+    // ---- Events.
+
+    void apply(Event.Kind kind, Object... arguments) {
+        apply(Event.of(kind, arguments));
+    }
+
+    void apply(Event event) {
+        recorder.reached(cluster.now());
+        log(() -> "event: " + event);
+        if (event.kind() != Event.Kind.WAIT && event.kind() != Event.Kind.SETTLE) delays.reset();
+        try {
+            perform(event);
+        } finally {
+            if (event.kind() != Event.Kind.SETTLE) recorder.add(event, cluster.now());
+        }
+        operations.checkEffects(cluster.now());
+    }
+
+    /// The events that concern time and the judges.
+    private void perform(Event event) {
+        switch (event.kind()) {
+            case SETTLE -> {
+                while (step() != Progress.AT_REST)
+                    if (isSwitchedOff())
+                        throw new IllegalStateException(
+                                "no host is up, so the cluster can't settle");
+                judgeAtRest();
+            }
+            case WAIT -> pass(Duration.ofMillis(Long.parseLong(event.text(0))));
+            case WITHOUT -> policy = policy.without(Behavior.valueOf(event.text(0)));
+            case FOLLOW_UP -> followUp();
+            case EXPECT_CONTROL -> status.expectControl(event.text(0));
+            case EXPECT_SERVICE -> status.expectService();
+            case EXPECT_DRAINS -> requests.expectEnd(this::pass);
+            case RECOVER -> status.recover();
+            case TRY_LOSS -> status.tryLoss(event.host(0));
+            case TRY_SHUTDOWN -> {
+                player.drain(event.host(0));
+                status.tryShutdown();
+            }
+            default -> player.perform(event);
+        }
+    }
+
+    EventPlayer player() {
+        return player;
+    }
+
+    // ---- Plans and operations.
+
+    private TransitionGraph decide(Cib cib, Instant now, int transition) {
+        planned = cib.root();
+        plannedAt = now;
+        if (plans.size() < transition) plans.add(plan(cib, now, transition));
+        lastCheck = plans.get(transition - 1).verdict();
+        return plans.get(transition - 1).graph();
+    }
+
+    private Plan plan(Cib cib, Instant now, int transition) {
+        var decision =
+                LiveScheduler.decide(cib, now, policy, transition, SchedulerCall.FEATURE_SET);
+        if (decision.schedule().graph().steps().isEmpty())
+            return new Plan(decision.graph(), Optional.empty());
+        var found = Invariants.check(cib, now, decision.schedule());
+        if (!found.breaches().isEmpty()) broken("the plan: " + found.breaches());
+        log.add(() -> "planned: " + describe(decision, found));
+        return new Plan(decision.graph(), Optional.of(found));
+    }
+
+    private static String describe(LiveScheduler.Decision decision, Invariants found) {
+        var changes = new ArrayList<String>();
+        for (var change : decision.schedule().explanation().summary().changes())
+            changes.add(change.verb() + " " + change.resource() + " (" + change.details() + ")");
+        for (var need : found.necessaryInterruptions())
+            changes.add(need.resource() + ": " + need.need());
+        return String.join(", ", changes);
+    }
+
+    private Optional<Fault> called(AgentCall call, NodeName host) {
+        String resource = call.resource();
+        operations.checkEffects(cluster.now());
+        operations.check(call, host, lastCheck);
+        events.called(call, host);
+        dependencies.update();
+        dependencies.called(call);
+        delays.called(call);
+        if (call.is(Task.START)) health.unawaited.remove(resource);
+        if (call.is(Task.MIGRATE_TO)) checkTarget(resource, host, call.partner().orElseThrow());
+        Optional<Fault> chosen = faults.of(call, host);
+        recorder.called(call, host, chosen);
+        boolean isRefused =
+                call.is(Task.MIGRATE_TO)
+                        && health.incompatible.contains(
+                                new Health.Place(resource, call.partner().orElseThrow()));
+        Optional<Fault> fault =
+                isRefused ? Optional.of(new Fault.Fails(Fault.Done.NOTHING)) : chosen;
+        log(() -> Script.nameOf(call, host) + " " + Outcome.of(fault));
+        if (fault.isPresent()) health.everFailed.add(resource);
+        if (call.is(Task.MIGRATE_TO)) health.hanging.remove(resource);
+        if (call.is(Task.MIGRATE_TO) && fault.orElse(null) instanceof Fault.Hangs)
+            health.hanging.add(resource);
+        // A new DC may repeat a migration whose VM has left. That is no new evidence.
+        boolean departs = call.is(Task.MIGRATE_TO) && cluster.running().runs(resource, host);
+        if (departs || call.is(Task.START)) health.failedDepartures.remove(resource);
+        if (call.is(Task.MIGRATE_TO) && fault.isPresent())
+            health.failedDepartures.put(resource, host);
+        if (call.is(Task.STOP) && fault.orElse(null) instanceof Fault.Fails)
+            health.unclean.add(host);
+        boolean changesHealth =
+                call.is(Task.START)
+                        || call.is(Task.STOP)
+                        || call.is(Task.MONITOR)
+                        || layout.blocksOnFailure();
+        if (fault.isPresent() && (changesHealth || isCrash(fault.get())))
+            health.faulty.add(resource);
+        else if (call.is(Task.START) && cluster.running().hosts(resource).isEmpty())
+            health.faulty.remove(resource);
+        return health.isSupervised && departs ? fault.or(() -> Optional.of(LONG_MIGRATION)) : fault;
+    }
+
+    /// Judged by the input of the plan. A host that can't wait any longer may send a VM anywhere.
+    private void checkTarget(String vm, NodeName source, NodeName target) {
+        boolean isUnfit = PublishedFacts.of(planned, target).contains(vm + " definition-missing ");
+        boolean canWait = !health.unclean.contains(source) && !health.leaving.contains(source);
+        if (isUnfit && canWait && !health.forced.contains(vm))
+            broken("%s migrates to %s, which is unfit".formatted(vm, target));
+    }
+
+    private static boolean isCrash(Fault fault) {
+        return fault instanceof Fault.Fails(var done) && done == Fault.Done.CRASHED;
+    }
+
+    private void log(Supplier<String> line) {
+        Instant at = cluster.now();
+        log.add(() -> at + " " + line.get());
+    }
+
+    private void broken(String what) {
+        var running = new ArrayList<String>();
+        for (String resource : layout.singles())
+            running.add(resource + " on " + cluster.running().hosts(resource));
+        throw new Finding(
+                what,
+                "really running: %s%nrecent events:%n  %s".formatted(running, log),
+                CibWriter.write(
+                        planned.with("execution-date", Long.toString(plannedAt.getEpochSecond()))));
+    }
+}

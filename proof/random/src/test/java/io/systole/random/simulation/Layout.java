@@ -1,0 +1,124 @@
+package io.systole.random.simulation;
+
+import io.systole.cib.document.Element;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// What the judges need to know of a configuration. It is read from the XML without the product's help, so it understands only
+/// the simple forms that [MigratableCluster] writes.
+///
+/// @param resources    the top-level resources, without fence devices
+/// @param singles      primitives that may run only once
+/// @param machines     those that can migrate live
+/// @param monitored    primitives with a recurring monitor
+/// @param askedAgain   those with a monitor whose failure gets a second opinion
+/// @param keptOnChange those with `on-change=keep`
+/// @param bound        primitives in a group, or in a colocation with anything but a clone
+/// @param staying      those with `on-drain=stay`
+/// @param blocksOnFailure whether a failed migration counts as a failure of the VM, by `on-fail=block`
+record Layout(
+        List<String> resources,
+        List<String> singles,
+        List<String> machines,
+        List<String> monitored,
+        List<String> askedAgain,
+        List<String> keptOnChange,
+        List<String> bound,
+        List<String> staying,
+        List<Disk> disks,
+        List<Dependency> dependencies,
+        boolean hasUtilization,
+        boolean blocksOnFailure) {
+
+    /// A cloned resource that a VM uses on its host.
+    ///
+    /// @param colocated the VM can't run on a host without it
+    record Disk(String machine, String resource, boolean promoted, boolean colocated) {}
+
+    static Layout of(Element document) {
+        List<Element> tops =
+                all(document, "resources").getFirst().children().stream()
+                        .filter(it -> !it.attribute("class", "").equals("stonith"))
+                        .toList();
+        List<Element> singles =
+                tops.stream()
+                        .filter(it -> !it.is("clone"))
+                        .flatMap(it -> all(it, "primitive").stream())
+                        .toList();
+        Predicate<Element> migrates = it -> has(it, "allow-migrate", "true");
+        List<String> machines = ids(singles, migrates);
+        var disks = new ArrayList<Disk>();
+        for (Element top : tops)
+            if (top.is("clone"))
+                machines.forEach(machine -> disks.addAll(disks(document, top, machine)));
+        return new Layout(
+                ids(tops, _ -> true),
+                ids(singles, _ -> true),
+                machines,
+                ids(all(document, "primitive"), Layout::isMonitored),
+                ids(
+                        all(document, "primitive"),
+                        migrates.or(it -> has(it, "monitor-retries", "3"))
+                                .and(Layout::isMonitored)),
+                ids(singles, it -> has(it, "on-change", "keep")),
+                ids(
+                        tops.stream()
+                                .filter(it -> it.is("group") || isColocated(document, it))
+                                .flatMap(it -> all(it, "primitive").stream())
+                                .toList(),
+                        _ -> true),
+                ids(singles, it -> has(it, "on-drain", "stay")),
+                disks,
+                Dependency.in(document),
+                !all(document, "utilization").isEmpty(),
+                all(document, "op").stream()
+                        .anyMatch(it -> it.attribute("on-fail", "").equals("block")));
+    }
+
+    private static List<Disk> disks(Element document, Element clone, String machine) {
+        boolean colocated = links(document, "rsc_colocation", "with-rsc", clone, "rsc", machine);
+        boolean ordered = links(document, "rsc_order", "first", clone, "then", machine);
+        if (!colocated && (!ordered || has(clone, "clone-min", "1"))) return List.of();
+        boolean promoted = has(clone, "promotable", "true");
+        return all(clone, "primitive").stream()
+                .map(part -> new Disk(machine, part.id(), promoted, colocated))
+                .toList();
+    }
+
+    private static boolean links(
+            Element document, String kind, String from, Element clone, String to, String machine) {
+        return all(document, kind).stream()
+                .anyMatch(it ->
+                        it.attribute(from, "").equals(clone.id())
+                                && it.attribute(to, "").equals(machine));
+    }
+
+    private static boolean isColocated(Element document, Element resource) {
+        List<String> clones = ids(all(document, "clone"), _ -> true);
+        return all(document, "rsc_colocation").stream()
+                .map(it -> List.of(it.attribute("rsc", ""), it.attribute("with-rsc", "")))
+                .anyMatch(it -> it.contains(resource.id()) && Collections.disjoint(it, clones));
+    }
+
+    private static boolean isMonitored(Element primitive) {
+        return all(primitive, "op").stream()
+                .anyMatch(it -> it.attribute("name", "").equals("monitor"));
+    }
+
+    private static boolean has(Element resource, String name, String value) {
+        return all(resource, "nvpair").stream()
+                .anyMatch(it ->
+                        it.attribute("name", "").equals(name)
+                                && it.attribute("value", "").equals(value));
+    }
+
+    private static List<Element> all(Element parent, String name) {
+        return parent.everything().filter(it -> it.is(name)).toList();
+    }
+
+    private static List<String> ids(List<Element> elements, Predicate<Element> wanted) {
+        return elements.stream().filter(wanted).map(Element::id).toList();
+    }
+}

@@ -1,0 +1,29 @@
+package io.systole.random.simulation;
+
+/// Reports regularly how many transitions the walks have carried out.
+final class Progress {
+    private static final int EVERY = 20_000;
+
+    private final int most;
+    private final long started = System.nanoTime();
+    private int done;
+    private int reported;
+
+    Progress(int most) {
+        this.most = most;
+    }
+
+    /// Called when a walk has ended.
+    synchronized void add(long seed, int transitions) {
+        done += transitions;
+        if (done / EVERY == reported) return;
+        reported = done / EVERY;
+        System.out.printf(
+                "%d of %d transitions carried out, at seed %d, after %d s%n",
+                done, most, seed, (System.nanoTime() - started) / 1_000_000_000);
+    }
+
+    synchronized int done() {
+        return done;
+    }
+}

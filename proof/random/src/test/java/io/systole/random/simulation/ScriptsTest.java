@@ -1,0 +1,57 @@
+package io.systole.random.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Plays each [Script] in `src/test/resources/scripts` before the judges of the random walk.
+class ScriptsTest {
+    private static final Path SCRIPTS =
+            Path.of(System.getProperty("systole.home", "../.."))
+                    .resolve("proof/random/src/test/resources/scripts");
+
+    @TestFactory
+    List<DynamicTest> eachScriptKeepsAllPromises() throws IOException {
+        try (var files = Files.list(SCRIPTS)) {
+            return files.sorted()
+                    .map(file -> dynamicTest(file.getFileName().toString(), () -> play(file)))
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    RESTART_AFTER_BOOT          | dependant-restarts-after-a-lost-migration | db has booted anew, but its dependant app has not
+                    RECOVER_BEFORE_MIGRATING    | recovery-comes-before-a-requested-migration | s longer than in an idle cluster
+                    TRY_TARGETS_IN_TURN         | drain-tries-each-target | web could leave its drained host, but stays
+                    AWAIT_SERVICE_IN_BACKGROUND | recovery-does-not-wait-for-a-service | the start of db blocks the cluster
+                    """)
+    void eachJudgeOfWhatMustHappenCatchesAPlantedDefect(
+            String behavior, String script, String finding) throws IOException {
+        var planted =
+                Script.parse(
+                        "without "
+                                + behavior
+                                + "\n"
+                                + Files.readString(SCRIPTS.resolve(script + ".txt")));
+        String kind = assertThrows(Finding.class, planted::play).kind();
+        assertTrue(kind.contains(finding), kind);
+    }
+
+    private static void play(Path file) throws IOException {
+        assertDoesNotThrow(Script.parse(Files.readString(file))::play, file.toString());
+    }
+}

@@ -1,0 +1,231 @@
+package io.systole.random.simulation;
+
+import io.systole.control.status.ClusterStatus;
+import io.systole.control.status.HostStatus;
+import io.systole.control.status.PlacedResource;
+import io.systole.control.status.Protection;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.model.InstanceName;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.explain.ResourceChange.Verb;
+import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Holds the status against what really runs, and takes its promises at their word.
+final class StatusJudge {
+    private static final Duration RECOVERY = Duration.ofMinutes(20);
+    private static final int MOST_TRANSITIONS = 100;
+
+    private final SimulatedCluster cluster;
+    private final Layout layout;
+    private final Health health;
+    private final Consumer<Duration> pass;
+    private final Consumer<String> broken;
+
+    /// @param pass lets time go by
+    StatusJudge(
+            SimulatedCluster cluster,
+            Layout layout,
+            Health health,
+            Consumer<Duration> pass,
+            Consumer<String> broken) {
+        this.pass = pass;
+        this.cluster = cluster;
+        this.layout = layout;
+        this.health = health;
+        this.broken = broken;
+    }
+
+    void atRest() {
+        for (PlacedResource resource : status().resources())
+            checkAtRest(resource.id(), resource.state(), resource.hosts());
+    }
+
+    void checkAtRest(String resource, PlacedResource.State state, List<NodeName> hosts) {
+        List<NodeName> really = cluster.running().hosts(resource);
+        boolean isFaulty = health.faulty.contains(resource);
+        boolean isTrue =
+                switch (state) {
+                    case RUNNING ->
+                            really.containsAll(hosts)
+                                    || (isFaulty && health.hasStaleFacts)
+                                    || (isFaulty && !isWatched(resource))
+                                    || health.frozen.contains(resource);
+                    case UNHEALTHY ->
+                            !cluster.services().isUp(resource)
+                                    || health.everFailed.contains(resource);
+                    case DOWN, DISABLED -> really.isEmpty();
+                    case FAILED -> really.isEmpty() || isFaulty || layout.blocksOnFailure();
+                    case MIGRATING, STARTING, STOPPING -> false;
+                    case UNKNOWN ->
+                            isFaulty
+                                    || health.everFailed.contains(resource)
+                                    || hosts.stream().anyMatch(it -> !cluster.host(it).isUp());
+                };
+        if (!isTrue)
+            broken.accept(
+                    "%s is shown as %s on %s, but runs on %s"
+                            .formatted(resource, state, hosts, really));
+    }
+
+    /// Always watched: the monitors of what runs really run. `docs/reference/limits.md` lists the exceptions.
+    void checkMonitors() {
+        for (SimulatedHost host : cluster.hosts())
+            for (String resource : cluster.running().on(host.name()))
+                if (layout.monitored().contains(resource)
+                        && !host.watches(resource)
+                        && !isMigrating(resource, host)
+                        // Only a monitor for that role watches a promoted instance.
+                        && cluster.running().role(resource, host.name()) != Role.PROMOTED
+                        && !health.unclean.contains(host.name())
+                        && hasQuorum()
+                        && isTakenForHealthy(resource, host.name())
+                        && !awaitsStop(resource))
+                    broken.accept(
+                            "%s runs on %s without its monitor".formatted(resource, host.name()));
+    }
+
+    /// A new DC is idle while a migration of the former one still runs.
+    private static boolean isMigrating(String resource, SimulatedHost host) {
+        return host.calls().stream()
+                .map(SimulatedHost.Call::call)
+                .anyMatch(it -> it.is(Task.MIGRATE_TO) && it.resource().equals(resource));
+    }
+
+    /// It has no host, but something blocks its stop.
+    private boolean awaitsStop(String resource) {
+        return snapshot().schedule().explanation().summary().changes().stream()
+                .anyMatch(it ->
+                        InstanceName.base(it.resource()).equals(resource)
+                                && it.verb() == Verb.STOP);
+    }
+
+    private boolean isTakenForHealthy(String resource, NodeName host) {
+        return snapshot().observe().primitives().stream()
+                .filter(it -> it.id().equals(resource) && it.nodes().contains(host))
+                .anyMatch(it -> it.managed() && !it.failed() && !it.migration().isInDoubt());
+    }
+
+    void expectService() {
+        List<PrimitiveState> observed = snapshot().observe().primitives();
+        boolean isExcused =
+                observed.stream().anyMatch(it -> it.failed() || it.migration().isInDoubt());
+        if (isExcused || !hasQuorum()) return;
+        for (PrimitiveState state : observed)
+            if (layout.machines().contains(state.id()) && !state.nodes().isEmpty())
+                checkAtRest(state.id(), PlacedResource.State.RUNNING, state.nodes());
+        for (String machine : layout.machines())
+            if (cluster.running().hosts(machine).isEmpty() && !health.frozen.contains(machine))
+                broken.accept(machine + " stays down");
+        for (SimulatedHost host : cluster.hosts())
+            if (host.isUp() && health.leaving.contains(host.name()))
+                broken.accept(host.name() + " can't shut down");
+    }
+
+    void expectControl(String vm) {
+        List<NodeName> really = cluster.running().hosts(vm);
+        boolean isControlled =
+                snapshot().observe().primitives().stream()
+                        .anyMatch(it ->
+                                it.id().equals(vm)
+                                        && it.nodes().equals(really)
+                                        && !it.migration().isInDoubt());
+        if (really.size() != 1 || !isControlled) broken.accept(vm + " is not under control");
+    }
+
+    private boolean hasQuorum() {
+        return cluster.document().attribute("have-quorum", "").equals("1");
+    }
+
+    private Snapshot snapshot() {
+        return new Snapshot(
+                cluster.document(), cluster.now(), _ -> Policy.CONTINUITY, cluster.reports());
+    }
+
+    /// Without quorum no monitor begins.
+    private boolean isWatched(String resource) {
+        return hasQuorum() && layout.askedAgain().contains(resource);
+    }
+
+    private ClusterStatus status() {
+        var snapshot = snapshot();
+        return ClusterStatus.of(snapshot, ClusterView.withoutAdvice(snapshot), Map.of());
+    }
+
+    // ---- Promises.
+
+    /// The hosts whose loss the cluster survives, according to the status.
+    List<NodeName> mayLose() {
+        ClusterStatus status = status();
+        return status.protection().level() == Protection.Level.PROTECTED
+                ? status.hosts().stream().map(HostStatus::name).toList()
+                : status.protection().mayLose();
+    }
+
+    void tryLoss(NodeName host) {
+        if (!mayLose().contains(host)) return;
+        List<String> running = running();
+        cluster.membership().breakDown(host);
+        recover();
+        for (String resource : running)
+            if (cluster.running().hosts(resource).isEmpty())
+                broken.accept("%s may be lost, but %s stays down".formatted(host, resource));
+    }
+
+    void tryShutdown() {
+        recover();
+        List<NodeName> hosts =
+                status().hosts().stream()
+                        .filter(HostStatus::mayShutDown)
+                        .map(HostStatus::name)
+                        .filter(host -> cluster.host(host).isUp())
+                        .toList();
+        if (hosts.isEmpty()) return;
+        var before = new LinkedHashMap<String, Integer>();
+        running().forEach(resource -> before.put(resource, interruptions(resource)));
+        hosts.forEach(cluster.membership()::shutDown);
+        recover();
+        before.forEach((resource, count) -> {
+            if (interruptions(resource) > count)
+                broken.accept("a host may be shut down, but that stops " + resource);
+        });
+    }
+
+    void recover() {
+        int before = cluster.transitions();
+        for (int minute = 0; minute < RECOVERY.toMinutes() || isMigratingLong(); minute++) {
+            pass.accept(Duration.ofMinutes(1));
+            if (cluster.transitions() - before > MOST_TRANSITIONS)
+                broken.accept("the cluster does not come to rest");
+        }
+        if (cluster.transitions() - before > MOST_TRANSITIONS / 4 && !cluster.isIdle())
+            broken.accept("the cluster does not come to rest");
+    }
+
+    private boolean isMigratingLong() {
+        return health.isSupervised
+                && !cluster.migrations().isEmpty()
+                && health.incompatible.isEmpty();
+    }
+
+    private int interruptions(String resource) {
+        var counters = cluster.running().measured(resource, cluster.now());
+        return counters.stops() + counters.crashes();
+    }
+
+    private List<String> running() {
+        return layout.singles().stream()
+                .filter(it -> !cluster.running().hosts(it).isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,164 @@
+package io.systole.random.simulation;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.ResourceHistory;
+import io.systole.control.edit.CibValues;
+import io.systole.control.history.CibUpdate;
+import io.systole.control.history.Downtime;
+import io.systole.control.history.HistoryBuilder;
+import io.systole.control.history.JournalEntry;
+import io.systole.control.history.PastDrain;
+import io.systole.control.history.Timeline;
+import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
+import io.systole.model.StepNumber;
+import io.systole.model.Task;
+import io.systole.simulated.ResourceCounters;
+import io.systole.simulated.SimulatedCluster;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Holds the timeline of the web UI against the guests: its stops, crashes and drains are those that have happened.
+final class TimelineJudge {
+    private enum End {
+        STOP,
+        CRASH,
+        /// The cluster has had no report of a crash, or may have had a false one. A crash may appear as the stop that follows, or not yet.
+        UNNOTICED
+    }
+
+    private final SimulatedCluster cluster;
+    private final Layout layout;
+    private final Health health;
+    private final Consumer<String> broken;
+    private final HistoryBuilder history = new HistoryBuilder();
+    private final Map<String, ResourceCounters> counted = new HashMap<>();
+    private final Map<String, NodeName> lastHosts = new HashMap<>();
+    private final Map<String, List<End>> ends = new HashMap<>();
+
+    /// They have crashed, and the cluster has not stopped them since.
+    private final Set<String> awaitingNotice = new HashSet<>();
+
+    TimelineJudge(SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
+        this.cluster = cluster;
+        this.layout = layout;
+        this.health = health;
+        this.broken = broken;
+        follow(cluster.document());
+        cluster.watch(this::follow);
+    }
+
+    private void follow(Element document) {
+        history.accept(new JournalEntry(cluster.now(), new CibUpdate(document, Optional.empty())));
+        update();
+    }
+
+    private void update() {
+        for (String vm : layout.machines()) {
+            ResourceCounters now = cluster.running().measured(vm, cluster.now());
+            ResourceCounters before = counted.put(vm, now);
+            if (before != null && now.outages() > before.outages()) {
+                boolean hasCrashed = now.crashes() > before.crashes();
+                ends(vm).add(
+                                hasCrashed || health.alarms.containsKey(vm)
+                                        ? End.UNNOTICED
+                                        : End.STOP);
+                if (hasCrashed && !usesPostCopy(vm)) awaitingNotice.add(vm);
+            }
+            NodeName last = lastHosts.get(vm);
+            if (last == null || !cluster.running().hosts(vm).isEmpty()) awaitingNotice.remove(vm);
+            else if (awaitingNotice.contains(vm)) {
+                if (isNoticed(vm, last)) ends(vm).set(ends(vm).size() - 1, End.CRASH);
+                else if (latest(vm, last).anyMatch(it -> it.task().equals(Task.STOP)))
+                    awaitingNotice.remove(vm);
+            }
+            cluster.running().host(vm).ifPresent(host -> lastHosts.put(vm, host));
+        }
+    }
+
+    /// Its host is lost, or a monitor there has reported that it does not run.
+    private boolean isNoticed(String vm, NodeName host) {
+        // An unmanaged guest dies unseen with a host that shuts down in good order.
+        if (!cluster.host(host).isUp())
+            return !health.hasUnmanaged && !CibValues.isOnline(cluster.document(), host);
+        return latest(vm, host)
+                .anyMatch(it ->
+                        it.task().equals(Task.MONITOR)
+                                && it.exitCode() == ExitCode.NOT_RUNNING
+                                && !(it.note() instanceof StepNumber.Note.ChangeCheck));
+    }
+
+    private Stream<HistoryEntry> latest(String vm, NodeName host) {
+        return CibValues.nodeState(cluster.document(), host).stream()
+                .flatMap(it -> ResourceHistory.elementsIn(it).stream())
+                .filter(it -> it.id().equals(vm))
+                .flatMap(it ->
+                        ResourceHistory.of(it).entries().stream()
+                                .max(Comparator.comparingLong(HistoryEntry::callId))
+                                .stream());
+    }
+
+    /// If the target of a post-copy migration is lost, the outage shows as the stop of the paused source.
+    private boolean usesPostCopy(String vm) {
+        return cluster.document()
+                .everything()
+                .filter(it -> it.is("primitive") && it.id().equals(vm))
+                .flatMap(Element::everything)
+                .anyMatch(it -> it.attribute("value", "").contains("--postcopy"));
+    }
+
+    private List<End> ends(String vm) {
+        return ends.computeIfAbsent(vm, _ -> new ArrayList<>());
+    }
+
+    private static boolean fits(List<Downtime.Cause> shown, List<End> real) {
+        if (real.isEmpty()) return shown.isEmpty();
+        if (shown.isEmpty()) return real.equals(List.of(End.UNNOTICED));
+        return (real.getFirst() == End.UNNOTICED
+                        || (real.getFirst() == End.STOP)
+                                == (shown.getFirst() == Downtime.Cause.STOPPED))
+                && fits(shown.subList(1, shown.size()), real.subList(1, real.size()));
+    }
+
+    void atRest() {
+        update();
+        Timeline timeline = history.timeline();
+        for (String vm : layout.machines()) {
+            List<Downtime.Cause> shown =
+                    timeline.downtimes().stream()
+                            .filter(it -> it.resource().equals(vm))
+                            .map(Downtime::cause)
+                            .toList();
+            if (!fits(shown, ends(vm)))
+                broken.accept(
+                        "the timeline shows %s for %s, and not %s".formatted(shown, vm, ends(vm)));
+        }
+        for (PastDrain drain : timeline.drains())
+            if (drain.until().isEmpty()
+                    && drain.emptied().isPresent()
+                    && !Collections.disjoint(cluster.running().on(drain.host()), layout.machines()))
+                broken.accept(
+                        "the timeline calls %s emptied while a guest runs there"
+                                .formatted(drain.host()));
+        var drained =
+                timeline.drains().stream()
+                        .filter(it -> it.until().isEmpty())
+                        .map(PastDrain::host)
+                        .collect(Collectors.toSet());
+        if (!drained.equals(health.drained))
+            broken.accept(
+                    "the timeline shows drains of %s, and not of %s"
+                            .formatted(drained, health.drained));
+    }
+}
