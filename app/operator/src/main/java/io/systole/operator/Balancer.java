@@ -2,8 +2,10 @@ package io.systole.operator;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
 import io.systole.control.balance.AutoBalance;
 import io.systole.control.balance.BalanceMove;
+import io.systole.control.report.TaskStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.Policy;
@@ -17,11 +19,21 @@ record Balancer(
         Cluster cluster,
         Predicate<Element> isCoordinator,
         InstantSource clock,
+        TaskStatus status,
         Consumer<String> log) {
-    /// @return why the cluster has refused a move, if it has
-    Optional<String> step() {
+    /// Requests a move, if one is due.
+    void step() {
+        if (requestMove() instanceof ClusterReply.Refused(var reason))
+            status.failed(
+                    "The cluster has refused a move for load balancing (%s).".formatted(reason),
+                    "It is retried every minute; `systole balance --plan` shows it.");
+        else status.succeeded();
+    }
+
+    private ClusterReply requestMove() {
         Element document = cluster.document();
-        if (!AutoBalance.isOn(document) || !isCoordinator.test(document)) return Optional.empty();
+        if (!AutoBalance.isOn(document) || !isCoordinator.test(document))
+            return ClusterReply.ACCEPTED;
         var now =
                 new Snapshot(
                         document,
@@ -29,10 +41,10 @@ record Balancer(
                         named -> named.orElse(Policy.PACEMAKER),
                         cluster.reports());
         Optional<BalanceMove> move = AutoBalance.due(ClusterView.of(now));
-        Optional<String> refusal =
-                move.flatMap(it -> cluster.change(document, it.in(now, Optional.empty())));
-        if (refusal.isEmpty())
-            move.ifPresent(it -> log.accept("Load balancing moves %s.".formatted(it.sentence())));
-        return refusal;
+        if (move.isEmpty()) return ClusterReply.ACCEPTED;
+        ClusterReply reply = cluster.change(document, move.get().in(now, Optional.empty()));
+        if (reply.isAccepted())
+            log.accept("Load balancing moves %s.".formatted(move.get().sentence()));
+        return reply;
     }
 }

@@ -2,13 +2,13 @@ package io.systole.operator;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.PendingChanges;
 import io.systole.model.Policy;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Sees operator requests through to their end: maintenance runs continue, and rules and notes that have done their work are removed.
@@ -21,21 +21,17 @@ record RequestDriver(
         Cluster cluster, Predicate<Element> isCoordinator, InstantSource clock, TaskStatus status) {
     /// Takes the next step, if one is due. To be called after each change, and from time to time.
     void step() {
-        takeStep()
-                .ifPresentOrElse(
-                        reason ->
-                                status.failed(
-                                        "The next step for an operator request was refused (%s)."
-                                                .formatted(reason),
-                                        "It will be retried; `systole maintenance status` shows where a run stands."),
-                        status::succeeded);
+        if (takeStep() instanceof ClusterReply.Refused(var reason))
+            status.failed(
+                    "The next step for an operator request was refused (%s).".formatted(reason),
+                    "It will be retried; `systole maintenance status` shows where a run stands.");
+        else status.succeeded();
     }
 
-    /// @return why it was refused, if it was
-    private Optional<String> takeStep() {
+    private ClusterReply takeStep() {
         Element document = cluster.document();
         if (!isCoordinator.test(document) || !PendingChanges.isAwaited(document))
-            return Optional.empty();
+            return ClusterReply.ACCEPTED;
         var view =
                 ClusterView.of(
                         new Snapshot(
@@ -43,6 +39,8 @@ record RequestDriver(
                                 clock.instant(),
                                 named -> named.orElse(Policy.PACEMAKER),
                                 cluster.reports()));
-        return PendingChanges.due(view).flatMap(due -> cluster.change(document, due));
+        return PendingChanges.due(view)
+                .map(due -> cluster.change(document, due))
+                .orElse(ClusterReply.ACCEPTED);
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.operator;
 
+import io.systole.control.ClusterReply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -96,10 +97,11 @@ class RequestDriverTest {
         change(it ->
                 ResourceSettings.with(MigrationRule.end(it, "domU2"), "domU1", "balance", "false"));
         List.of("domU1", "domU2").forEach(it -> cluster.load().set(it, 7));
-        var onDc = new Balancer(cluster, _ -> true, cluster::now, log::add);
+        var status = new FailingTasks(log::add).task("balance", "");
+        var onDc = new Balancer(cluster, _ -> true, cluster::now, status, log::add);
         onDc.step();
         change(it -> CibValues.withOption(it, "balance", "auto"));
-        new Balancer(cluster, _ -> false, cluster::now, log::add).step();
+        new Balancer(cluster, _ -> false, cluster::now, status, log::add).step();
         assertEquals(List.of(), log);
         onDc.step();
         onDc.step();
@@ -111,7 +113,7 @@ class RequestDriverTest {
 
     private void change(UnaryOperator<Element> change) {
         assertEquals(
-                Optional.empty(),
+                ClusterReply.ACCEPTED,
                 cluster.change(cluster.document(), change.apply(cluster.document())));
         cluster.runTo(cluster.now().plus(Duration.ofMinutes(5)));
     }

@@ -51,6 +51,17 @@ public final class DaemonReportsCache {
     private Instant asked = Instant.EPOCH;
     private Instant askedAll = Instant.EPOCH;
 
+    /// Queries all reports, for a cluster that needs no cache.
+    public static DaemonReports uncached(Cluster cluster) {
+        return new DaemonReports(
+                cluster.votes(),
+                cluster.fencings(),
+                cluster.prechecks(),
+                cluster.reportAttributes(),
+                cluster.failures(),
+                cluster.runCommand());
+    }
+
     public synchronized void clear() {
         asked = Instant.EPOCH;
         askedAll = Instant.EPOCH;
@@ -75,7 +86,8 @@ public final class DaemonReportsCache {
                         asksAll || reports.fenceHistory() instanceof Reported.Unknown
                                 ? cluster.fencings()
                                 : reports.fenceHistory(),
-                        cluster.checks(),
+                        cluster.prechecks(),
+                        cluster.reportAttributes(),
                         cluster.failures(),
                         circumstances.hasCommand ? cluster.runCommand() : RunCommandState.UNKNOWN);
         if (!latest.equals(reports)) reports = latest;

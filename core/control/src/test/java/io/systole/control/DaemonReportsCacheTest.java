@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.systole.cib.document.Element;
 import io.systole.control.quorum.Votes;
+import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.model.NodeName;
 import java.lang.reflect.InvocationHandler;
@@ -37,6 +39,9 @@ class DaemonReportsCacheTest {
                                     case "document" -> document;
                                     case "votes" -> Optional.of(votes);
                                     case "fencings" -> new Reported.Known<>(List.of());
+                                    case "prechecks" -> HostPrechecks.NONE;
+                                    case "reportAttributes" -> ReportAttributes.NONE;
+                                    case "failures" -> List.of();
                                     default ->
                                             InvocationHandler.invokeDefault(
                                                     proxy, method, arguments);
@@ -78,7 +83,7 @@ class DaemonReportsCacheTest {
         asked.clear();
         for (int second = from; second < until; second++)
             cache.of(cluster, NOON.plusSeconds(second));
-        return Stream.of("checks", "votes", "fencings")
+        return Stream.of("prechecks", "votes", "fencings")
                 .map(it -> Collections.frequency(asked, it))
                 .toList();
     }

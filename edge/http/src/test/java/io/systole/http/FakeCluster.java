@@ -5,15 +5,20 @@ import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
+import io.systole.control.DaemonReportsCache;
 import io.systole.control.edit.CibValues;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.JournalEntry;
 import io.systole.control.history.PastCibs;
 import io.systole.control.quorum.Votes;
+import io.systole.control.report.DaemonReports;
 import io.systole.control.report.FenceAction;
+import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.TaskFailure;
 import io.systole.model.NodeName;
@@ -43,8 +48,27 @@ final class FakeCluster implements Cluster, PastCibs {
 
     volatile List<LeftoverDomain> troubles = List.of();
     volatile List<TaskFailure> failures = List.of();
+    volatile ReportAttributes attributes = ReportAttributes.NONE;
     volatile boolean isFencerDown;
     volatile boolean hasBug;
+
+    @Override
+    public DaemonReports reports() {
+        return DaemonReportsCache.uncached(this);
+    }
+
+    @Override
+    public ReportAttributes reportAttributes() {
+        return attributes;
+    }
+
+    @Override
+    public HostPrechecks prechecks() {
+        return HostPrechecks.NONE;
+    }
+
+    @Override
+    public void repeatPrechecks() {}
 
     @Override
     public List<TaskFailure> failures() {
@@ -58,7 +82,7 @@ final class FakeCluster implements Cluster, PastCibs {
     }
 
     @Override
-    public List<LeftoverDomain> domainTroubles() {
+    public List<LeftoverDomain> leftoverDomains() {
         return troubles;
     }
 
@@ -82,15 +106,16 @@ final class FakeCluster implements Cluster, PastCibs {
     }
 
     @Override
-    public synchronized Optional<String> change(Element basis, Element changed) {
-        if (!CibValues.isSame(basis, document)) return Optional.of("it has changed meanwhile");
+    public synchronized ClusterReply change(Element basis, Element changed) {
+        if (!CibValues.isSame(basis, document))
+            return new ClusterReply.Refused("it has changed meanwhile");
         publish(CibVersion.of(document).next().in(changed));
-        return Optional.empty();
+        return ClusterReply.ACCEPTED;
     }
 
     /// Notes who it was, as Pacemaker does.
     @Override
-    public synchronized Optional<String> change(Element basis, Element changed, String user) {
+    public synchronized ClusterReply change(Element basis, Element changed, String user) {
         return change(basis, changed.with("update-user", user));
     }
 
@@ -108,15 +133,15 @@ final class FakeCluster implements Cluster, PastCibs {
     }
 
     @Override
-    public Optional<String> fence(NodeName host, FenceAction action) {
+    public ClusterReply fence(NodeName host, FenceAction action) {
         deeds.add("fence " + host);
-        return Optional.empty();
+        return ClusterReply.ACCEPTED;
     }
 
     @Override
-    public Optional<String> confirmOff(NodeName host) {
+    public ClusterReply confirmOff(NodeName host) {
         deeds.add("confirm " + host);
-        return Optional.empty();
+        return ClusterReply.ACCEPTED;
     }
 
     @Override
@@ -144,10 +169,10 @@ final class FakeCluster implements Cluster, PastCibs {
     volatile Runnable duringCleanUp = () -> {};
 
     @Override
-    public Optional<String> cleanUp(String resource) {
+    public ClusterReply cleanUp(String resource) {
         duringCleanUp.run();
         deeds.add("clean up " + resource);
-        return Optional.empty();
+        return ClusterReply.ACCEPTED;
     }
 
     // ---- The past.

@@ -8,8 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.report.LeftoverDomain;
+import io.systole.control.report.LoadReport;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.secret.Disclosure;
 import io.systole.http.client.RemoteCluster;
 import io.systole.http.client.RemoteException;
@@ -46,14 +49,36 @@ class RemoteClusterTest {
 
             Element basis = remote.document();
             Element changed = CibValues.withOption(basis, "cluster-name", "bureau");
-            assertEquals(Optional.empty(), remote.change(basis, changed));
+            assertEquals(ClusterReply.ACCEPTED, remote.change(basis, changed));
             assertEquals("bureau", CibValues.option(remote.document(), "cluster-name").get());
-            assertTrue(remote.change(basis, changed).get().contains("has changed meanwhile"));
+            assertTrue(
+                    remote.change(basis, changed)
+                            .refusal()
+                            .get()
+                            .contains("has changed meanwhile"));
 
             heard.clear();
             server.cluster.update(document -> document.with("have-quorum", "0"));
             Element reported = heard.poll(30, TimeUnit.SECONDS);
             assertEquals("0", reported.attribute("have-quorum", ""));
+        }
+    }
+
+    @Test
+    void theHostsReportsArriveAsAttributesAndInTheChecks() throws Exception {
+        var load =
+                LoadReport.parse(
+                                new NodeName("kvm1"),
+                                FakeCluster.NOW.getEpochSecond()
+                                        + " 30 16.00 65536 0.50 0|web 1.25 512 7")
+                        .orElseThrow();
+        try (var server = TestServer.open();
+                var remote = RemoteCluster.connect(server(server, "anna", _ -> false))) {
+            server.cluster.attributes = ReportAttributes.ofLoads(List.of(load));
+
+            assertEquals(server.cluster.attributes, remote.reports().attributes());
+
+            assertTrue(server.get("/v1/checks").body().contains("\"resource\":\"web\""));
         }
     }
 
@@ -93,7 +118,7 @@ class RemoteClusterTest {
             while (!server.get("/v1/state").body().contains("vm1 is suspended on kvm1"))
                 remote.pause();
             assertTrue(server.get("/v1/why/kvm1").body().contains(trouble.sentence()));
-            assertEquals(List.of(trouble), remote.domainTroubles());
+            assertEquals(List.of(trouble), remote.leftoverDomains());
         }
     }
 
@@ -135,10 +160,10 @@ class RemoteClusterTest {
                     _ -> CibValues.withOption(inDoubt, "scheduling-policy", "continuity"));
             assertNotNull(heard.poll(30, TimeUnit.SECONDS));
 
-            String refusal = remote.cleanUp("web").orElseThrow();
+            String refusal = remote.cleanUp("web").refusal().orElseThrow();
             assertTrue(refusal.contains("can start web twice"), refusal);
             assertEquals(List.of(), server.cluster.deeds);
-            assertEquals(Optional.empty(), remote.cleanUpDespiteRisk("web", Optional.empty()));
+            assertEquals(ClusterReply.ACCEPTED, remote.cleanUpDespiteRisk("web", Optional.empty()));
             assertEquals(List.of("clean up web"), server.cluster.deeds);
         }
     }

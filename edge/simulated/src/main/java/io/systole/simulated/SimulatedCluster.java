@@ -6,14 +6,20 @@ import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
+import io.systole.control.DaemonReportsCache;
 import io.systole.control.edit.CibValues;
 import io.systole.control.quorum.Votes;
+import io.systole.control.report.DaemonReports;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
+import io.systole.control.report.TaskFailure;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -244,29 +250,29 @@ public final class SimulatedCluster implements Cluster {
     // ---- The operator's changes.
 
     @Override
-    public Optional<String> change(Element basis, Element changed) {
+    public ClusterReply change(Element basis, Element changed) {
         if (!CibValues.isSame(basis, document.now()))
-            return Optional.of("the configuration has changed meanwhile");
-        if (CibValues.isSame(document.now(), changed)) return Optional.empty();
+            return new ClusterReply.Refused("the configuration has changed meanwhile");
+        if (CibValues.isSame(document.now(), changed)) return ClusterReply.ACCEPTED;
         Element status = document.now().child("status").orElseGet(() -> Element.of("status"));
         document.configure(
                 document.now().withChildren(CibValues.withStatus(changed, status).children()));
         controller.changed();
-        return Optional.empty();
+        return ClusterReply.ACCEPTED;
     }
 
     @Override
-    public Optional<String> cleanUp(String resource) {
+    public ClusterReply cleanUp(String resource) {
         hosts.keySet().forEach(host -> forget(resource, host));
         controller.changed();
-        return Optional.empty();
+        return ClusterReply.ACCEPTED;
     }
 
     @Override
-    public Optional<String> cleanUp(String resource, NodeName host) {
+    public ClusterReply cleanUp(String resource, NodeName host) {
         forget(resource, host);
         controller.changed();
-        return Optional.empty();
+        return ClusterReply.ACCEPTED;
     }
 
     void forget(String resource, NodeName host) {
@@ -277,17 +283,18 @@ public final class SimulatedCluster implements Cluster {
 
     /// It begins now, and ends while time passes.
     @Override
-    public Optional<String> fence(NodeName host, FenceAction action) {
-        if (!resources.hasFenceDevice()) return Optional.of("there is no fence device");
+    public ClusterReply fence(NodeName host, FenceAction action) {
+        if (!resources.hasFenceDevice())
+            return new ClusterReply.Refused("there is no fence device");
         membership.fence(host, action.name().toLowerCase(Locale.ROOT), _ -> {});
-        return Optional.empty();
+        return ClusterReply.ACCEPTED;
     }
 
     @Override
-    public Optional<String> confirmOff(NodeName host) {
-        if (membership.isMember(host)) return Optional.of(host + " is online");
+    public ClusterReply confirmOff(NodeName host) {
+        if (membership.isMember(host)) return new ClusterReply.Refused(host + " is online");
         membership.confirmOff(host);
-        return Optional.empty();
+        return ClusterReply.ACCEPTED;
     }
 
     @Override
@@ -311,18 +318,41 @@ public final class SimulatedCluster implements Cluster {
     }
 
     @Override
-    public HostPrechecks checks() {
-        return daemons.map(it -> it.checks(resources.machines(), load.reports()))
-                .orElse(HostPrechecks.NONE);
+    public HostPrechecks prechecks() {
+        return daemons.map(it -> it.checks(resources.machines())).orElse(HostPrechecks.NONE);
     }
 
     @Override
-    public void repeatChecks() {
+    public DaemonReports reports() {
+        return DaemonReportsCache.uncached(this);
+    }
+
+    @Override
+    public ReportAttributes reportAttributes() {
+        return daemons.isPresent()
+                ? ReportAttributes.ofLoads(load.reports())
+                : ReportAttributes.NONE;
+    }
+
+    /// The simulated daemons never fail.
+    @Override
+    public List<TaskFailure> failures() {
+        return List.of();
+    }
+
+    /// Only Xen leaves domains behind, and that is not simulated.
+    @Override
+    public List<LeftoverDomain> leftoverDomains() {
+        return List.of();
+    }
+
+    @Override
+    public void repeatPrechecks() {
         facts.lookNow();
     }
 
     @Override
-    public Reported<Optional<FailedCheck>> runCheck(String vm, NodeName host, Instant now) {
+    public Reported<Optional<FailedCheck>> runServiceCheck(String vm, NodeName host, Instant now) {
         return new Reported.Known<>(services.checkNow(vm, host));
     }
 
@@ -343,8 +373,8 @@ public final class SimulatedCluster implements Cluster {
     }
 
     @Override
-    public Optional<String> reboot(NodeName host) {
+    public ClusterReply reboot(NodeName host) {
         membership.reboot(host);
-        return Optional.empty();
+        return ClusterReply.ACCEPTED;
     }
 }

@@ -6,7 +6,6 @@ import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.control.migration.VmFindings;
 import io.systole.control.report.HostPrechecks;
-import io.systole.control.report.LoadReport;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -87,7 +86,7 @@ final class SimulatedDaemons {
                 .supervisor();
     }
 
-    HostPrechecks checks(List<String> machines, List<LoadReport> loads) {
+    HostPrechecks checks(List<String> machines) {
         var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
         var boots = new TreeMap<String, String>();
         for (SimulatedHost host : hosts) {
@@ -103,7 +102,6 @@ final class SimulatedDaemons {
                 PrecheckPolicy.problems(results, document.get()),
                 boots,
                 List.of(),
-                loads,
                 List.of(),
                 List.of(),
                 VmFindings.reported(results, document.get()));

@@ -2,17 +2,14 @@ package io.systole.bench;
 
 import io.systole.cib.document.Element;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LoadReport;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /// Load reports for a generated cluster: every fourth host is full, because of a few busy VMs.
 final class UnevenLoad {
@@ -47,11 +44,7 @@ final class UnevenLoad {
                             LoadReport.Amount.NONE,
                             vms));
         }
-        return cluster.with(
-                new DaemonReports(
-                        Optional.empty(),
-                        List.of(),
-                        new HostPrechecks(List.of(), Map.of(), List.of(), reports)));
+        return cluster.with(DaemonReports.NONE.with(ReportAttributes.ofLoads(reports)));
     }
 
     /// A generated cluster has a host in standby.

@@ -3,6 +3,7 @@ package io.systole.cli.dev;
 import static io.systole.control.workflow.MaintenanceRun.State.WORKING;
 
 import io.systole.cib.document.Element;
+import io.systole.control.ClusterReply;
 import io.systole.control.balance.AutoBalance;
 import io.systole.control.balance.BalanceMove;
 import io.systole.control.edit.CibValues;
@@ -102,7 +103,7 @@ final class DevCluster {
         Optional<BalanceMove> move = dueMove();
         if (move.isEmpty()) return false;
         announce("Load balancing moves %s.".formatted(move.get().sentence()));
-        return change(_ -> move.get().in(operated.snapshot(), Optional.empty())).isEmpty();
+        return change(_ -> move.get().in(operated.snapshot(), Optional.empty())).isAccepted();
     }
 
     private Optional<BalanceMove> dueMove() {
@@ -139,8 +140,7 @@ final class DevCluster {
 
     // ---- What the operator wants and sees.
 
-    /// @return why it was refused, if it was
-    Optional<String> change(UnaryOperator<Element> request) {
+    ClusterReply change(UnaryOperator<Element> request) {
         return operated.change(request);
     }
 

@@ -199,6 +199,7 @@ final class FaultCommands {
                         ? ResourceSettings.with(before, resource, pair[0], pair[1])
                         : ResourceSettings.withParameter(before, resource, pair[0], pair[1]);
         return cluster.change(before, changed)
+                .refusal()
                 .orElse("%s has %s now.".formatted(resource, words.getLast()));
     }
 

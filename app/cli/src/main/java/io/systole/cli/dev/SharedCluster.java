@@ -2,13 +2,19 @@ package io.systole.cli.dev;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
+import io.systole.control.DaemonReportsCache;
 import io.systole.control.quorum.Votes;
+import io.systole.control.report.DaemonReports;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
+import io.systole.control.report.TaskFailure;
 import io.systole.model.NodeName;
 import io.systole.simulated.SimulatedCluster;
 import java.time.Duration;
@@ -83,17 +89,17 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     }
 
     @Override
-    public Optional<String> change(Element basis, Element changed) {
+    public ClusterReply change(Element basis, Element changed) {
         return inTurn(() -> cluster.change(basis, changed));
     }
 
     @Override
-    public Optional<String> fence(NodeName host, FenceAction action) {
+    public ClusterReply fence(NodeName host, FenceAction action) {
         return inTurn(() -> cluster.fence(host, action));
     }
 
     @Override
-    public Optional<String> confirmOff(NodeName host) {
+    public ClusterReply confirmOff(NodeName host) {
         return inTurn(() -> cluster.confirmOff(host));
     }
 
@@ -108,16 +114,36 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     }
 
     @Override
-    public void repeatChecks() {
+    public DaemonReports reports() {
+        return DaemonReportsCache.uncached(this);
+    }
+
+    @Override
+    public ReportAttributes reportAttributes() {
+        return inTurn(cluster::reportAttributes);
+    }
+
+    @Override
+    public List<TaskFailure> failures() {
+        return inTurn(cluster::failures);
+    }
+
+    @Override
+    public List<LeftoverDomain> leftoverDomains() {
+        return inTurn(cluster::leftoverDomains);
+    }
+
+    @Override
+    public void repeatPrechecks() {
         inTurn(() -> {
-            cluster.repeatChecks();
+            cluster.repeatPrechecks();
             return true;
         });
     }
 
     @Override
-    public HostPrechecks checks() {
-        return inTurn(cluster::checks);
+    public HostPrechecks prechecks() {
+        return inTurn(cluster::prechecks);
     }
 
     @Override
@@ -137,7 +163,7 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     }
 
     @Override
-    public Optional<String> cleanUp(String resource) {
+    public ClusterReply cleanUp(String resource) {
         return inTurn(() -> cluster.cleanUp(resource));
     }
 }

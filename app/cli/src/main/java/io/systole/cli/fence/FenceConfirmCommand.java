@@ -72,7 +72,7 @@ final class FenceConfirmCommand extends ClusterCommand {
                     "%s Nothing has been changed. To confirm that it is off, add --yes."
                             .formatted(risk));
         try (var _ = new FencingNote(cluster, target, reason.given())) {
-            cluster.cluster().confirmOff(target).ifPresent(Failure::refusedByCluster);
+            cluster.cluster().confirmOff(target).ifRefused(Failure::refusedByCluster);
         }
         out().println(
                         "%s is confirmed to be off. The cluster starts its VMs elsewhere."

@@ -57,7 +57,7 @@ final class FencingExecution {
                 var _ = new InterruptMessage(MEANWHILE)) {
             execution.print("%s is being fenced.".formatted(host));
             port.fence(host, action, Duration.between(began, latest))
-                    .ifPresent(reason -> fail(host, reason));
+                    .ifRefused(reason -> fail(host, reason));
             execution
                     .follower()
                     .until(_ -> ended(host, isNew).isPresent() ? done() : underWay(), latest);

@@ -18,8 +18,9 @@ final class FencingNote implements AutoCloseable {
         this.cluster = cluster;
         this.host = host;
         isNoted = reason.isPresent();
-        reason.flatMap(text -> cluster.change(document -> Drain.because(document, host, text)))
-                .ifPresent(refusal -> {
+        if (reason.isEmpty()) return;
+        cluster.change(document -> Drain.because(document, host, reason.get()))
+                .ifRefused(refusal -> {
                     throw new Failure(
                             ExitCodes.FAILED,
                             "The reason could not be noted, so nothing was done: " + refusal);

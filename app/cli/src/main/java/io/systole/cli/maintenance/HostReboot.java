@@ -35,7 +35,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
     Optional<HostWork.Unfinished> after(HostWork work) throws InterruptedException {
         Optional<String> noted = MaintenanceRun.formerBoot(cluster.document(), host);
         if (noted.isPresent() && isLeaving(cluster.view(), noted.get())) return Optional.empty();
-        Optional<String> known = cluster.cluster().checks().boot(host);
+        Optional<String> known = cluster.cluster().prechecks().boot(host);
         if (known.isEmpty()) return HostWork.failed(unknownBoot(host));
         String boot = known.get();
         Reported<Optional<NodeName>> own = cluster.cluster().thisHost();
@@ -60,7 +60,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
     private Optional<HostWork.Unfinished> reboot(String boot, boolean isThisHost)
             throws InterruptedException {
         boolean isNewBoot =
-                cluster.cluster().checks().boot(host).filter(it -> !it.equals(boot)).isPresent();
+                cluster.cluster().prechecks().boot(host).filter(it -> !it.equals(boot)).isPresent();
         if (isNewBoot) return Optional.empty();
         if (isLeaving(cluster.view(), boot)) {
             execution.print(
@@ -79,7 +79,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
                         + (isThisHost
                                 ? " This command ends with it. The cluster refills the host when it is back: systole maintenance status"
                                 : ""));
-        Optional<String> refusal = cluster.cluster().reboot(host);
+        Optional<String> refusal = cluster.cluster().reboot(host).refusal();
         return refusal.isEmpty() || leavesSoon(boot)
                 ? Optional.empty()
                 : HostWork.failed(
@@ -89,6 +89,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
 
     private Optional<HostWork.Unfinished> note(UnaryOperator<Element> change) {
         return cluster.change(change)
+                .refusal()
                 .flatMap(refusal ->
                         HostWork.failed("The cluster refused a change: %s.".formatted(refusal)));
     }

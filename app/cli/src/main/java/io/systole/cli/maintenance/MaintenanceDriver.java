@@ -151,7 +151,7 @@ final class MaintenanceDriver {
 
     private synchronized void remark(NodeName host, Remark remark) {
         cluster.change(document -> MaintenanceRun.remarked(document, host, remark))
-                .ifPresent(refusal ->
+                .ifRefused(refusal ->
                         execution.print("That could not be noted in the cluster: " + refusal));
     }
 
@@ -233,6 +233,6 @@ final class MaintenanceDriver {
                         LiveReturn.only(
                                 cluster.snapshot().with(document),
                                 MaintenanceRun.undrained(cluster.snapshot().with(document), host)))
-                .ifPresent(Failure::refusedByCluster);
+                .ifRefused(Failure::refusedByCluster);
     }
 }

@@ -61,7 +61,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
         var cluster = connect();
         var execution = new RequestExecution(cluster, change, this);
         List<NodeName> names = inOrder(cluster, execution);
-        cluster.cluster().repeatChecks();
+        cluster.cluster().repeatPrechecks();
         if (reboot.isGiven()) requireBootIds(cluster, names);
         var requests = new MaintenanceRequests(cluster, change.reason.given());
         RunPlan plan = RunPlan.of(cluster.snapshot(), names, change.isForced());
@@ -115,7 +115,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
     }
 
     private static void requireBootIds(OperatedCluster cluster, List<NodeName> names) {
-        HostPrechecks checks = cluster.cluster().checks();
+        HostPrechecks checks = cluster.cluster().prechecks();
         for (NodeName host : names)
             if (checks.boot(host).isEmpty())
                 throw new Failure(

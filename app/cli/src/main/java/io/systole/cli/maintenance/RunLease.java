@@ -1,16 +1,16 @@
 package io.systole.cli.maintenance;
 
-import io.systole.control.Cluster;
+import io.systole.control.HostControl;
 import io.systole.control.report.RunCommandState;
 
 /// Lets the cluster know that the command of a maintenance run is alive. If the command is killed, the lease expires.
 final class RunLease implements AutoCloseable {
-    private final Cluster cluster;
+    private final HostControl cluster;
     private final boolean isHeld;
     private final Thread renewal;
     private boolean isClosed;
 
-    RunLease(Cluster cluster) {
+    RunLease(HostControl cluster) {
         this.cluster = cluster;
         isHeld = cluster.leaseRun(true);
         renewal = Thread.startVirtualThread(this::keepRenewing);

@@ -37,7 +37,7 @@ public final class BalanceCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         var cluster = connect();
-        cluster.cluster().repeatChecks();
+        cluster.cluster().repeatPrechecks();
         BalancePlan plan = BalancePlan.of(cluster.view(), BalancePlan.MOST_MOVES, Set.of());
         var execution = new RequestExecution(cluster, change, this);
         if (!change.plan.isGiven() || !change.layout.isData())
@@ -76,7 +76,7 @@ public final class BalanceCommand extends ClusterCommand {
             if (!move.equals(plan.moves().get(i)))
                 execution.print("The plan has changed. Next: " + move.sentence());
             cluster.change(view.document(), move.in(view.snapshot(), change.reason.given()))
-                    .ifPresent(Failure::refusedByCluster);
+                    .ifRefused(Failure::refusedByCluster);
             if (change.noWait.isGiven()) {
                 made.add(move);
                 execution.print(move.request().meanwhile());

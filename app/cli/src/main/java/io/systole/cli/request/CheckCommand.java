@@ -120,7 +120,7 @@ public final class CheckCommand extends ClusterCommand {
         List<NodeName> hosts = ActiveOnHost.hosts(cluster.document(), name);
         Reported<Optional<FailedCheck>> answer =
                 hosts.size() == 1
-                        ? cluster.cluster().runCheck(name, hosts.getFirst(), cluster.now())
+                        ? cluster.cluster().runServiceCheck(name, hosts.getFirst(), cluster.now())
                         : new Reported.Unknown<>(
                                 hosts.isEmpty() ? "the VM does not run" : "the VM is migrating");
         Optional<FailedCheck> failure = answer.orElse(Optional.empty());

@@ -6,7 +6,8 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
+import io.systole.control.HostControl;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.request.CleanUpRisk;
 import io.systole.model.NodeName;
@@ -59,17 +60,18 @@ public final class CleanupCommand extends ClusterCommand {
         if (plan.isGiven()) return risk.isPresent() ? ExitCodes.OUTAGE : ExitCodes.LIVE;
         if (risk.isPresent() && !yes.isGiven())
             RequestExecution.ask("Clean up %s now?".formatted(name), "accept that risk");
-        Cluster port = cluster.cluster();
+        HostControl hosts = cluster.cluster();
         reason.given()
-                .flatMap(why ->
-                        cluster.change(document -> ResourceSettings.because(document, name, why)))
-                .or(() ->
-                        risk.isPresent()
-                                ? port.cleanUpDespiteRisk(name, where)
-                                : where.map(it -> port.cleanUp(name, it))
-                                        .orElseGet(() -> port.cleanUp(name)))
-                .or(() -> cluster.dismissFailedChecks(name))
-                .ifPresent(Failure::refusedByCluster);
+                .ifPresent(why ->
+                        cluster.change(document -> ResourceSettings.because(document, name, why))
+                                .ifRefused(Failure::refusedByCluster));
+        ClusterReply reply =
+                risk.isPresent()
+                        ? hosts.cleanUpDespiteRisk(name, where)
+                        : where.map(it -> hosts.cleanUp(name, it))
+                                .orElseGet(() -> hosts.cleanUp(name));
+        reply.ifRefused(Failure::refusedByCluster);
+        cluster.dismissFailedChecks(name).ifRefused(Failure::refusedByCluster);
         out().println(
                         "The failures of %s are cleared. The cluster probes it, and starts it if it should run."
                                 .formatted(name));

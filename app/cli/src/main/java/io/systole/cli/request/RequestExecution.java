@@ -93,7 +93,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
     }
 
     private int showPlan(Request request) throws InterruptedException {
-        if (request.needsCurrentReports()) cluster.cluster().repeatChecks();
+        if (request.needsCurrentReports()) cluster.cluster().repeatPrechecks();
         ChangePlan plan =
                 ChangePlan.of(cluster.snapshot(), request, options.reason.given(), isForced());
         Optional<String> refusal = plan.refusal(request, isForced());

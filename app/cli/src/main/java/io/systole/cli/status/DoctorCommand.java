@@ -43,7 +43,7 @@ public final class DoctorCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         var cluster = connect();
-        cluster.cluster().repeatChecks();
+        cluster.cluster().repeatPrechecks();
         Snapshot snapshot = cluster.snapshot();
         ClusterStatus status = cluster.status();
         Optional<Audit> audit =

@@ -108,7 +108,7 @@ final class DefinitionEdit {
                                         "--from-guest needs a guest that runs under libvirt. To change the definition yourself: systole edit "
                                                 + vm.id()));
         boolean isOwnChanged =
-                hosts.cluster.snapshot().reports().checks().findings().stream()
+                hosts.cluster.snapshot().reports().prechecks().findings().stream()
                         .anyMatch(it ->
                                 it.resource().equals(vm.id())
                                         && it.kind() == VmFinding.Kind.LIBVIRT_CHANGED);

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
+import io.systole.control.ClusterReply;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DomainComparison;
 import io.systole.control.definition.DomainHosts.Verb;
@@ -167,16 +168,13 @@ final class DefinitionUpdate {
                 if (!it.getValue().apply(present).equals(present))
                     changed = it.getValue().apply(present).in(changed, it.getKey());
             }
-            Optional<String> refusal =
-                    changed == document
-                            ? Optional.empty()
-                            : hosts.cluster.change(document, changed);
-            if (refusal.isEmpty()) return;
+            if (changed == document) return;
+            if (!(hosts.cluster.change(document, changed)
+                    instanceof ClusterReply.Refused(var reason))) return;
             if (attempt == ATTEMPTS)
                 throw new Failure(
                         ExitCodes.FAILED,
-                        "The cluster refused the new version: %s\n%s"
-                                .formatted(refusal.get(), REPEAT));
+                        "The cluster refused the new version: %s\n%s".formatted(reason, REPEAT));
         }
     }
 }

@@ -3,13 +3,13 @@ package io.systole.cli.vm;
 import io.systole.cib.document.Element;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.ResourceRelease;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.model.NameList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /// Makes the hosts forget resources that are not configured.
 ///
@@ -38,7 +38,7 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
                                 .formatted(NameList.and(left), error, remedy));
             if (!cluster.now().isBefore(next)) {
                 for (String resource : left)
-                    error = cluster.cluster().cleanUp(resource).orElse(error);
+                    error = cluster.cluster().cleanUp(resource).refusal().orElse(error);
                 next = cluster.now().plus(BETWEEN_ATTEMPTS);
             }
             cluster.pause();
@@ -57,10 +57,9 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
 
     /// The caller tries again after a refusal, because the configuration may have changed meanwhile.
     void change(Element basis, Element changed, int attempt) {
-        Optional<String> refusal = cluster.change(basis, changed);
-        if (refusal.isPresent() && attempt >= ATTEMPTS)
+        if (cluster.change(basis, changed) instanceof ClusterReply.Refused(var reason)
+                && attempt >= ATTEMPTS)
             throw new Failure(
-                    ExitCodes.FAILED,
-                    "The cluster refused it: %s. %s".formatted(refusal.get(), remedy));
+                    ExitCodes.FAILED, "The cluster refused it: %s. %s".formatted(reason, remedy));
     }
 }

@@ -12,15 +12,13 @@ import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.output.AnsiColors;
 import io.systole.control.report.DaemonReports;
-import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LoadReport;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -221,7 +219,10 @@ class BalanceTest {
     @Test
     void nothingMovesToAHostWhoseReportIsOldOrMissing() {
         Snapshot now = dev.operated().snapshot();
-        List<LoadReport> reports = now.reports().checks().loads();
+        List<LoadReport> reports =
+                now.hostReports(LoadReport.TYPE).stream()
+                        .flatMap(it -> it.current().stream())
+                        .toList();
         LoadReport h2 = reports.get(1);
         var old =
                 new LoadReport(
@@ -231,14 +232,10 @@ class BalanceTest {
                         h2.capacity(),
                         h2.other(),
                         h2.vms());
-        var checks =
-                new HostPrechecks(List.of(), Map.of(), List.of(), List.of(reports.getFirst(), old));
+        var loads = ReportAttributes.ofLoads(List.of(reports.getFirst(), old));
         var plan =
                 BalancePlan.of(
-                        ClusterView.of(
-                                now.with(new DaemonReports(Optional.empty(), List.of(), checks))),
-                        10,
-                        Set.of());
+                        ClusterView.of(now.with(DaemonReports.NONE.with(loads))), 10, Set.of());
         assertEquals(List.of(), plan.moves());
         assertTrue(
                 plan.notes().getFirst().startsWith("The load of h2 and h3 is unknown"),

@@ -63,8 +63,7 @@ class EverydayDetailsTest extends RehearsedCommands {
                 new DaemonReports(
                         Optional.empty(),
                         List.of(),
-                        new HostPrechecks(
-                                List.of(), Map.of(), List.of(new NodeName("xen1")), List.of()));
+                        new HostPrechecks(List.of(), Map.of(), List.of(new NodeName("xen1"))));
         var snapshot =
                 new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY, reports);
         String verdict =

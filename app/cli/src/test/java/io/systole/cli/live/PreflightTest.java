@@ -27,7 +27,7 @@ class PreflightTest extends RehearsedCommands {
     @Test
     void drainMigrateAndMaintenanceAreRefusedBeforeAnythingMoves() {
         // The host reports its defect, which is a change of the status.
-        cluster.repeatChecks();
+        cluster.repeatPrechecks();
         Element before = cluster.document();
         for (String command :
                 List.of(

@@ -24,7 +24,7 @@ class RebootTest extends RehearsedCommands {
         cluster.watch(document ->
                 MaintenanceRun.of(document)
                         .forEach((host, state) -> {
-                            String boot = host + " " + cluster.checks().boot(host).orElse("off");
+                            String boot = host + " " + cluster.prechecks().boot(host).orElse("off");
                             if (state == MaintenanceRun.State.RETURNING
                                     && !refilledAt.contains(boot)) refilledAt.add(boot);
                         }));
@@ -69,8 +69,8 @@ class RebootTest extends RehearsedCommands {
             assertFalse(out.contains("undrain") || out.contains("working"), out);
         }
         assertEquals(0, type("maintenance resume --work true"), () -> out + err);
-        assertEquals(Optional.of("2"), cluster.checks().boot(XEN1));
-        assertEquals(Optional.of("2"), cluster.checks().boot(XEN2));
+        assertEquals(Optional.of("2"), cluster.prechecks().boot(XEN1));
+        assertEquals(Optional.of("2"), cluster.prechecks().boot(XEN2));
     }
 
     @Test

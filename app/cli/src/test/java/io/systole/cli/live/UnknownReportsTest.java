@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.LiveAccess;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LoadReport;
 import io.systole.control.report.MissedPrecheck;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
 import io.systole.http.ApiServer;
@@ -87,7 +89,8 @@ class UnknownReportsTest extends RehearsedCommands {
                         new DaemonReports(
                                 cluster.votes(),
                                 new Reported.Unknown<>("no fencer"),
-                                cluster.checks(),
+                                cluster.prechecks(),
+                                cluster.reportAttributes(),
                                 List.of(),
                                 RunCommandState.UNKNOWN));
         type("status");
@@ -130,7 +133,7 @@ class UnknownReportsTest extends RehearsedCommands {
                                 ? new Reported.Unknown<>("no fencer")
                                 : cluster.fencings());
         // As by a server: the request is accepted, and nothing comes of it.
-        answers.put("fence", Optional::empty);
+        answers.put("fence", () -> ClusterReply.ACCEPTED);
         assertNotEquals(0, type("fence xen2 --yes --timeout 30s"), () -> out + err);
         assertReported("Whether it has worked is not known");
         assertFalse(out.contains("was fenced"), out);
@@ -141,7 +144,7 @@ class UnknownReportsTest extends RehearsedCommands {
         answers.put("thisHost", () -> new Reported.Unknown<>("crm_node has timed out"));
         assertEquals(69, type("maintenance run xen1 xen2 --reboot"), () -> out + err);
         assertTrue(err.contains("crm_node has timed out"), err);
-        assertEquals(Optional.of("1"), cluster.checks().boot(XEN1));
+        assertEquals(Optional.of("1"), cluster.prechecks().boot(XEN1));
     }
 
     @Test
@@ -155,9 +158,10 @@ class UnknownReportsTest extends RehearsedCommands {
                 "reports",
                 () ->
                         new DaemonReports(
-                                cluster.votes(),
-                                List.of(),
-                                cluster.checks().notRepeated("no route")));
+                                        cluster.votes(),
+                                        List.of(),
+                                        cluster.prechecks().notRepeated("no route"))
+                                .with(cluster.reportAttributes()));
         assertEquals(10, type("balance --plan"), () -> out + err);
         assertReported("The checks on xen1 and xen2 could not be repeated (no route)");
     }
@@ -168,8 +172,11 @@ class UnknownReportsTest extends RehearsedCommands {
                 IntStream.range(0, texts.length)
                         .mapToObj(i -> LoadReport.parse(hosts.get(i), texts[i]).orElseThrow())
                         .toList();
-        var checks = new HostPrechecks(List.of(), Map.of(), List.of(), loads);
-        answers.put("reports", () -> new DaemonReports(cluster.votes(), List.of(), checks));
+        answers.put(
+                "reports",
+                () ->
+                        new DaemonReports(cluster.votes(), List.of(), HostPrechecks.NONE)
+                                .with(ReportAttributes.ofLoads(loads)));
     }
 
     @Test
@@ -197,9 +204,12 @@ class UnknownReportsTest extends RehearsedCommands {
                                 .orElseThrow());
             var missed = List.of(MissedPrecheck.of(reason, XEN2, ""));
             var checks =
-                    new HostPrechecks(
-                            List.of(), Map.of(), List.of(), loads, missed, List.of(), List.of());
-            answers.put("reports", () -> new DaemonReports(cluster.votes(), List.of(), checks));
+                    new HostPrechecks(List.of(), Map.of(), List.of(), missed, List.of(), List.of());
+            answers.put(
+                    "reports",
+                    () ->
+                            new DaemonReports(cluster.votes(), List.of(), checks)
+                                    .with(ReportAttributes.ofLoads(loads)));
             type("doctor");
             assertEquals(
                     1,

@@ -215,19 +215,19 @@ final class VmCluster {
     }
 
     private DaemonReports reports() {
-        HostPrechecks own = cluster.checks();
+        HostPrechecks own = cluster.prechecks();
         var all = Stream.concat(own.findings().stream(), findings.stream()).toList();
         return new DaemonReports(
-                cluster.votes(),
-                List.of(),
-                new HostPrechecks(
-                        own.problems(),
-                        own.boots(),
-                        own.schedulers(),
-                        own.loads(),
-                        own.missed(),
-                        own.autostarts(),
-                        all));
+                        cluster.votes(),
+                        List.of(),
+                        new HostPrechecks(
+                                own.problems(),
+                                own.boots(),
+                                own.schedulers(),
+                                own.missed(),
+                                own.autostarts(),
+                                all))
+                .with(cluster.reportAttributes());
     }
 
     private Cluster withHosts() {

@@ -30,8 +30,9 @@ public final class AutoBalance {
     private static boolean isCalm(ClusterView view) {
         Snapshot cluster = view.snapshot();
         var measured =
-                cluster.reports().checks().loads().stream()
-                        .filter(it -> it.isFresh(cluster.now()) && it.minutes() >= LEAST_MINUTES)
+                cluster.hostReports(LoadReport.TYPE).stream()
+                        .flatMap(it -> it.current().stream())
+                        .filter(it -> it.minutes() >= LEAST_MINUTES)
                         .map(LoadReport::host)
                         .toList();
         return measured.containsAll(cluster.clusterNodes())

@@ -92,7 +92,7 @@ final class BalancePlanner {
 
     private static List<MissedPrecheck> missedChecks(Snapshot cluster, List<BalanceMove> moves) {
         var missed = new ArrayList<MissedPrecheck>();
-        for (MissedPrecheck check : cluster.reports().checks().missed())
+        for (MissedPrecheck check : cluster.reports().prechecks().missed())
             for (BalanceMove move : moves)
                 for (String vm : ResourceSettings.primitives(cluster.document(), move.resource()))
                     if (check.concerns(vm, move.from().host(), move.to().host()))

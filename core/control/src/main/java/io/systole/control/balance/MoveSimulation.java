@@ -30,7 +30,7 @@ record MoveSimulation(
     }
 
     boolean failsCheck() {
-        return requested.reports().checks().problems().stream()
+        return requested.reports().prechecks().problems().stream()
                 .anyMatch(it -> it.blocks() && migrates(it.resource(), it.host()));
     }
 

@@ -1,6 +1,6 @@
 package io.systole.control.diagnosis;
 
-import io.systole.control.Cluster;
+import io.systole.control.Fencer;
 import io.systole.control.report.Reported;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostFencing;
@@ -44,12 +44,12 @@ public final class ClusterDiagnosis {
     private ClusterDiagnosis() {}
 
     /// What `doctor` finds from another machine, which can't ask for the hosts' installations.
-    public static List<Finding> of(Cluster cluster, Snapshot snapshot, ClusterStatus status) {
+    public static List<Finding> of(Fencer fencer, Snapshot snapshot, ClusterStatus status) {
         return of(
                 new DiagnosisContext(
                         snapshot,
                         status,
-                        HostFencing.of(cluster, snapshot),
+                        HostFencing.of(fencer, snapshot),
                         audit(snapshot, status, Audit.Workers.ONE_BY_ONE),
                         new Reported.Known<>(List.of()),
                         Optional.empty()));

@@ -24,7 +24,7 @@ final class DomainDiagnostic {
             found.accept(new Finding(Finding.Severity.DANGER, it.describe() + ".", it.advice()));
         for (VmFinding it : VmFinding.merged(VmFindings.of(cluster.snapshot())))
             found.accept(new Finding(severity(it.kind()), it.sentence(), it.advice()));
-        for (Autostart it : cluster.snapshot().reports().checks().autostarts())
+        for (Autostart it : cluster.snapshot().reports().prechecks().autostarts())
             found.accept(
                     Finding.danger(
                             it.sentence(),

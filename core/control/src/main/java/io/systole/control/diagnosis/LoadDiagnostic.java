@@ -1,9 +1,9 @@
 package io.systole.control.diagnosis;
 
-import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.load.ClusterLoad;
 import io.systole.control.load.LoadLimits;
+import io.systole.control.report.HostReport;
 import io.systole.control.report.LoadReport;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.status.NextStep;
@@ -47,16 +47,14 @@ final class LoadDiagnostic {
 
     /// Without any report this is a saved or simulated cluster.
     private static List<NodeName> withoutReport(DiagnosisContext cluster) {
-        var reporting =
-                cluster.snapshot().reports().checks().loads().stream()
-                        .map(LoadReport::host)
-                        .toList();
-        if (reporting.isEmpty()) return List.of();
+        var reports = cluster.snapshot().hostReports(LoadReport.TYPE);
+        if (reports.stream().allMatch(it -> it.latest().isEmpty())) return List.of();
         var failing =
                 cluster.status().failures().stream().flatMap(it -> it.host().stream()).toList();
-        return cluster.snapshot().clusterNodes().stream()
-                .filter(it -> CibValues.isOnline(cluster.document(), it))
-                .filter(it -> !reporting.contains(it) && !failing.contains(it))
+        return reports.stream()
+                .filter(it -> it.latest().isEmpty())
+                .map(HostReport::host)
+                .filter(it -> !failing.contains(it))
                 .toList();
     }
 

@@ -19,7 +19,7 @@ final class PrecheckDiagnostic {
 
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         Snapshot now = cluster.snapshot();
-        List<MigrationProblem> problems = now.reports().checks().problems();
+        List<MigrationProblem> problems = now.reports().prechecks().problems();
         problems.stream()
                 .limit(MAX_TRIALS)
                 .filter(it -> mayGoThere(now, it))
@@ -37,7 +37,7 @@ final class PrecheckDiagnostic {
         // Storage that follows its VM is no fault, and a silent host has a finding of its own.
         var silent = LoadDiagnostic.silentHosts(cluster);
         var missed =
-                now.reports().checks().missed().stream()
+                now.reports().prechecks().missed().stream()
                         .filter(it -> it.reason() != MissedPrecheck.Reason.NOT_READY)
                         .filter(it -> it.host().filter(silent::contains).isEmpty())
                         .toList();

@@ -100,7 +100,7 @@ final class VmDiagnostic {
     /// Not for a VM that could not migrate anyway, such as one on a file system that only one host mounts.
     private void liveMigration(Consumer<Finding> found) {
         var cold = new ArrayList<>(those(machine -> !allowsMigration(machine)));
-        for (VmFinding it : cluster.snapshot().reports().checks().findings())
+        for (VmFinding it : cluster.snapshot().reports().prechecks().findings())
             if (it.kind() == VmFinding.Kind.CANNOT_MIGRATE) cold.remove(it.resource());
         var helped = new ArrayList<String>();
         var fixes = new ArrayList<Fix>();

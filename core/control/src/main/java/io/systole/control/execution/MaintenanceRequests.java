@@ -59,7 +59,7 @@ public final class MaintenanceRequests {
     }
 
     private Element noted(Element run, RunPlan accepted, RunOptions terms) {
-        return terms.in(accepted.acceptedIn(run), cluster.cluster().reports().checks());
+        return terms.in(accepted.acceptedIn(run), cluster.cluster().reports().prechecks());
     }
 
     private Element because(Element document, List<NodeName> hosts) {
@@ -117,7 +117,7 @@ public final class MaintenanceRequests {
     }
 
     private Optional<String> change(UnaryOperator<Element> request) {
-        return cluster.change(request).map(refusal -> "Refused: " + refusal + ".");
+        return cluster.change(request).refusal().map(reason -> "Refused: " + reason + ".");
     }
 
     /// The progress of the run, a line for each host.

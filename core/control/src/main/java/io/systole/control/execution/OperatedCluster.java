@@ -2,6 +2,7 @@ package io.systole.control.execution;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEvents;
@@ -119,7 +120,7 @@ public final class OperatedCluster {
                         cluster.migrations(),
                         knownStatus.filter(_ ->
                                 view.filter(it -> it.snapshot() == present.snapshot()).isPresent()))
-                .with(cluster.domainTroubles());
+                .with(cluster.leftoverDomains());
     }
 
     /// Offers a view and its status that are computed already. They are used for as long as the view holds.
@@ -151,29 +152,25 @@ public final class OperatedCluster {
 
     // ---- Changes.
 
-    /// @return why it was refused, if it was
-    public Optional<String> change(UnaryOperator<Element> request) {
+    public ClusterReply change(UnaryOperator<Element> request) {
         Element document = document();
         return change(document, request.apply(document));
     }
 
-    /// @return why it was refused, if it was
-    public Optional<String> change(Element basis, Element changed) {
+    public ClusterReply change(Element basis, Element changed) {
         return user.map(it -> cluster.change(basis, changed, it))
                 .orElseGet(() -> cluster.change(basis, changed));
     }
 
     /// Ends the report of a failed check. To be called after a clean-up, because a history would bring the note back.
-    ///
-    /// @return why it was refused, if it was
-    public Optional<String> dismissFailedChecks(String resource) {
+    public ClusterReply dismissFailedChecks(String resource) {
         for (int attempt = 1; ; attempt++) {
             Element basis = document();
             Element changed = FailedCheckNotes.without(basis, resource);
-            if (CibValues.isSame(basis, changed)) return Optional.empty();
+            if (CibValues.isSame(basis, changed)) return ClusterReply.ACCEPTED;
             // The clean-up itself changes the configuration: Pacemaker sets last-lrm-refresh.
-            Optional<String> refusal = change(basis, changed);
-            if (refusal.isEmpty() || attempt == RequestSubmission.ATTEMPTS) return refusal;
+            ClusterReply reply = change(basis, changed);
+            if (reply.isAccepted() || attempt == RequestSubmission.ATTEMPTS) return reply;
         }
     }
 
@@ -183,7 +180,7 @@ public final class OperatedCluster {
     public boolean followUp() {
         ClusterView now = view();
         return PendingChanges.due(now)
-                .map(changed -> change(now.document(), changed).isEmpty())
+                .map(changed -> change(now.document(), changed).isAccepted())
                 .orElse(false);
     }
 }

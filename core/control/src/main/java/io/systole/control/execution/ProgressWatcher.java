@@ -121,7 +121,7 @@ public final class ProgressWatcher {
 
     private void reportTroubles() {
         List<LeftoverDomain> known = troubles;
-        troubles = cluster.cluster().domainTroubles();
+        troubles = cluster.cluster().leftoverDomains();
         for (LeftoverDomain it : troubles) if (!known.contains(it)) cluster.announce(it.sentence());
     }
 

@@ -1,5 +1,6 @@
 package io.systole.control.execution;
 
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.execution.RequestSubmission.Rejection.Kind;
 import io.systole.control.request.ChangePlan;
@@ -45,7 +46,7 @@ public final class RequestSubmission {
     public static Optional<Rejection> submit(
             OperatedCluster cluster, Request request, Optional<String> reason, Requester requester)
             throws InterruptedException {
-        if (request.needsCurrentReports()) cluster.cluster().repeatChecks();
+        if (request.needsCurrentReports()) cluster.cluster().repeatPrechecks();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Snapshot now = cluster.snapshot();
             // Another operator may have made the same request meanwhile.
@@ -61,10 +62,11 @@ public final class RequestSubmission {
                 return checked.refusal().map(it -> new Rejection(Kind.HOPELESS, it));
             ChangePlan plan = checked.plan();
             if (requester.getConsent(plan, plan.needingConsent(request))) continue;
-            Optional<String> refusal = cluster.change(now.document(), plan.changed());
-            if (refusal.isEmpty() || CibValues.isSame(now.document(), cluster.document()))
-                return refusal.map(it ->
-                        new Rejection(Kind.REFUSED_BY_CLUSTER, "The cluster refused it: " + it));
+            if (!(cluster.change(now.document(), plan.changed())
+                    instanceof ClusterReply.Refused(var cause))) return Optional.empty();
+            if (CibValues.isSame(now.document(), cluster.document()))
+                return Optional.of(
+                        new Rejection(Kind.REFUSED_BY_CLUSTER, "The cluster refused it: " + cause));
         }
         return Optional.of(new Rejection(Kind.BUSY, "The configuration keeps changing."));
     }

@@ -1,6 +1,5 @@
 package io.systole.control.load;
 
-import io.systole.control.edit.CibValues;
 import io.systole.control.report.LoadReport;
 import io.systole.control.report.LoadReport.Amount;
 import io.systole.control.view.Snapshot;
@@ -57,10 +56,8 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
 
     public static ClusterLoad of(Snapshot cluster) {
         var reports =
-                cluster.reports().checks().loads().stream()
-                        .filter(it ->
-                                it.isFresh(cluster.now())
-                                        && CibValues.isOnline(cluster.document(), it.host()))
+                cluster.hostReports(LoadReport.TYPE).stream()
+                        .flatMap(it -> it.current().stream())
                         .toList();
         var places = new HashMap<String, NodeName>();
         if (!reports.isEmpty())

@@ -28,7 +28,7 @@ public final class VmFindings {
     /// The worst first.
     public static List<VmFinding> of(Snapshot cluster) {
         Element document = cluster.document();
-        var found = new ArrayList<>(cluster.reports().checks().findings());
+        var found = new ArrayList<>(cluster.reports().prechecks().findings());
         found.removeIf(it ->
                 (it.kind() == Kind.CANNOT_MIGRATE || it.kind() == Kind.SNAPSHOTS)
                         && !cluster.observe()

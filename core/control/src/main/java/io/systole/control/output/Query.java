@@ -91,7 +91,7 @@ public sealed interface Query {
         @Override
         public Object data(OperatedCluster cluster) {
             Snapshot now = cluster.snapshot();
-            var troubles = cluster.cluster().domainTroubles();
+            var troubles = cluster.cluster().leftoverDomains();
             var reports =
                     hosts(now).contains(name)
                             ? List.of(WhyReport.of(cluster.view(), new NodeName(name)))
@@ -103,7 +103,7 @@ public sealed interface Query {
         public String text(OperatedCluster cluster, Display display, AnsiColors colors) {
             Snapshot now = cluster.snapshot();
             var text = new StringBuilder();
-            LeftoverDomain.about(name, cluster.cluster().domainTroubles())
+            LeftoverDomain.about(name, cluster.cluster().leftoverDomains())
                     .forEach(it -> text.append(it.sentence()).append('\n'));
             return text
                     + (hosts(now).contains(name)

@@ -4,34 +4,47 @@ import io.systole.control.quorum.Votes;
 import java.util.List;
 import java.util.Optional;
 
-/// What Corosync, the fencer and the hosts know, and the document does not show.
+/// What Corosync, the fencer and the hosts' `systoled` report, and the CIB does not show.
 ///
 /// @param fenceHistory the latest first
 public record DaemonReports(
         Optional<Votes> votes,
         Reported<List<PastFencing>> fenceHistory,
-        HostPrechecks checks,
+        HostPrechecks prechecks,
+        ReportAttributes attributes,
         List<TaskFailure> failures,
         RunCommandState runCommand) {
     public static final DaemonReports NONE =
             new DaemonReports(Optional.empty(), List.of(), HostPrechecks.NONE);
 
-    public DaemonReports(Optional<Votes> votes, List<PastFencing> fencings, HostPrechecks checks) {
-        this(votes, new Reported.Known<>(fencings), checks, List.of(), RunCommandState.UNKNOWN);
+    public DaemonReports(
+            Optional<Votes> votes, List<PastFencing> fencings, HostPrechecks prechecks) {
+        this(
+                votes,
+                new Reported.Known<>(fencings),
+                prechecks,
+                ReportAttributes.NONE,
+                List.of(),
+                RunCommandState.UNKNOWN);
     }
 
-    /// Of a cluster that can't be asked.
+    /// Returns the reports of a cluster that can't be queried.
     public static DaemonReports unknown(String cause, String advice) {
         var failure = TaskFailure.ofReports(cause, advice);
         return new DaemonReports(
                 Optional.empty(),
                 new Reported.Unknown<>(cause),
                 HostPrechecks.NONE,
+                ReportAttributes.unreadable(cause),
                 List.of(failure),
                 RunCommandState.UNKNOWN);
     }
 
-    /// Those that are known, the latest first.
+    public DaemonReports with(ReportAttributes other) {
+        return new DaemonReports(votes, fenceHistory, prechecks, other, failures, runCommand);
+    }
+
+    /// Returns the known fencings, the latest first.
     public List<PastFencing> fencings() {
         return fenceHistory.orElse(List.of());
     }

@@ -15,21 +15,16 @@ public record HostPrechecks(
         List<MigrationProblem> problems,
         Map<String, String> boots,
         List<NodeName> schedulers,
-        List<LoadReport> loads,
         List<MissedPrecheck> missed,
         List<Autostart> autostarts,
         List<VmFinding> findings) {
     /// Of a document without a cluster.
-    public static final HostPrechecks NONE =
-            new HostPrechecks(List.of(), Map.of(), List.of(), List.of());
+    public static final HostPrechecks NONE = new HostPrechecks(List.of(), Map.of(), List.of());
 
     /// All checks have run.
     public HostPrechecks(
-            List<MigrationProblem> problems,
-            Map<String, String> boots,
-            List<NodeName> schedulers,
-            List<LoadReport> loads) {
-        this(problems, boots, schedulers, loads, List.of(), List.of(), List.of());
+            List<MigrationProblem> problems, Map<String, String> boots, List<NodeName> schedulers) {
+        this(problems, boots, schedulers, List.of(), List.of(), List.of());
     }
 
     public static HostPrechecks unreadable(String error) {
@@ -41,7 +36,7 @@ public record HostPrechecks(
                         Optional.empty(),
                         error);
         return new HostPrechecks(
-                List.of(), Map.of(), List.of(), List.of(), List.of(all), List.of(), List.of());
+                List.of(), Map.of(), List.of(), List.of(all), List.of(), List.of());
     }
 
     public Optional<String> boot(NodeName host) {
@@ -53,7 +48,7 @@ public record HostPrechecks(
         var all = new ArrayList<>(missed);
         for (String host : boots.keySet())
             all.add(MissedPrecheck.of(MissedPrecheck.Reason.NOT_ASKED, new NodeName(host), error));
-        return new HostPrechecks(problems, boots, schedulers, loads, all, autostarts, findings);
+        return new HostPrechecks(problems, boots, schedulers, all, autostarts, findings);
     }
 
     /// Whether its `systoled` has just ended.

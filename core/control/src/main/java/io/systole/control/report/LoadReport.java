@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 /// @param vms     also those that have just left, until their new host reports them
 public record LoadReport(
         NodeName host, Instant at, long minutes, Amount capacity, Amount other, List<Vm> vms) {
-    public static final String ATTRIBUTE = "systole-load";
-
-    private static final Duration MAX_AGE = Duration.ofMinutes(3);
+    public static final ReportType<LoadReport> TYPE =
+            new ReportType<>(
+                    "systole-load", Duration.ofMinutes(3), LoadReport::parse, LoadReport::at);
 
     /// With a sample each minute, every second one is published: a minute before the last would be too old.
     private static final Duration RENEWAL_AGE = Duration.ofSeconds(90);
@@ -63,9 +63,8 @@ public record LoadReport(
         vms = List.copyOf(vms);
     }
 
-    /// The clocks of two hosts may differ in either direction.
     public boolean isFresh(Instant now) {
-        return Duration.between(at, now).abs().compareTo(MAX_AGE) <= 0;
+        return TYPE.withAge(host, this, now).current().isPresent();
     }
 
     /// Whether readers can do without the newer report of the same host.

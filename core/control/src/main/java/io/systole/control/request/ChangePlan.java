@@ -143,7 +143,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     private static boolean isSupervised(RunningMigration migration, Snapshot cluster) {
-        return cluster.reports().checks().boot(migration.source()).isPresent();
+        return cluster.reports().prechecks().boot(migration.source()).isPresent();
     }
 
     /// The cluster with the change, before its transition.
@@ -239,7 +239,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// What the hosts have found against the live migrations of this plan.
     public List<MigrationProblem> problems() {
-        return before.reports().checks().problems().stream()
+        return before.reports().prechecks().problems().stream()
                 .filter(problem ->
                         impact.live().stream()
                                 .anyMatch(it ->
@@ -250,7 +250,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// The checks that these migrations lack.
     public List<MissedPrecheck> missedChecks() {
-        List<MissedPrecheck> missed = before.reports().checks().missed();
+        List<MissedPrecheck> missed = before.reports().prechecks().missed();
         if (missed.isEmpty()) return missed;
         Set<String> vms = PrecheckPolicy.vms(before.cib());
         var live = impact.live().stream().filter(it -> vms.contains(it.resource())).toList();
@@ -315,7 +315,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// What else is wrong on the unfit hosts, so that one repair is enough.
     private Stream<MigrationProblem> warningsBeside(List<MigrationProblem> defects) {
-        return before.reports().checks().problems().stream()
+        return before.reports().prechecks().problems().stream()
                 .filter(it -> !it.blocks())
                 .filter(it ->
                         defects.stream()
@@ -335,7 +335,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     private String cancellation(RunningMigration migration) {
-        if (before.reports().checks().isRestarting(migration.source()))
+        if (before.reports().prechecks().isRestarting(migration.source()))
             return "%s stays on %s if systoled, which has just ended there, is back in time to abort its migration to %s."
                     .formatted(migration.resource(), migration.source(), migration.target());
         return isSupervised(migration, before)

@@ -18,7 +18,7 @@ record GuestLosses(ChangePlan plan) {
             "To do without that, stop, start, restart, relocate and drain take --force.";
 
     private Stream<VmFinding> findings() {
-        return plan.before().reports().checks().findings().stream();
+        return plan.before().reports().prechecks().findings().stream();
     }
 
     private boolean stops(String vm) {

@@ -54,7 +54,7 @@ public final class DomainRisk {
         var reports = cluster.reports();
         List<NodeName> hosts =
                 Stream.concat(
-                                reports.checks().missed().stream()
+                                reports.prechecks().missed().stream()
                                         .filter(it ->
                                                 it.reason() == MissedPrecheck.Reason.NO_REPORT
                                                         || it.reason()

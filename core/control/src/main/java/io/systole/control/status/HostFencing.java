@@ -1,7 +1,7 @@
 package io.systole.control.status;
 
 import io.systole.cib.document.Element;
-import io.systole.control.Cluster;
+import io.systole.control.Fencer;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.TargetRole;
 import io.systole.control.report.PastFencing;
@@ -43,7 +43,7 @@ public record HostFencing(
     }
 
     /// Also asks the devices without a list of hosts which hosts they reach, which takes a while.
-    public static List<HostFencing> of(Cluster cluster, Snapshot snapshot) {
+    public static List<HostFencing> of(Fencer fencer, Snapshot snapshot) {
         Element document = snapshot.document();
         var bans = FenceDevices.bans(snapshot);
         // A device that is banned from the asking host gives no answer there.
@@ -54,7 +54,7 @@ public record HostFencing(
                                         .noneMatch(host -> bans.test(device, host)))
                         .toList();
         List<PrimitiveState> states = snapshot.observe().primitives();
-        Reported<List<PastFencing>> past = cluster.fencings();
+        Reported<List<PastFencing>> past = fencer.fencings();
         var hosts = new ArrayList<HostFencing>();
         for (NodeName host : snapshot.hosts()) {
             var devices = new ArrayList<>(FenceDevices.reaching(document, host));
@@ -65,7 +65,7 @@ public record HostFencing(
                             .toList();
             Optional<String> unknown = Optional.empty();
             if (!doubtful.isEmpty())
-                switch (cluster.fenceDevices(host)) {
+                switch (fencer.fenceDevices(host, document)) {
                     case Reported.Known(var reaching) ->
                             devices.removeIf(it -> doubtful.contains(it) && !reaching.contains(it));
                     case Reported.Unknown(var cause) ->

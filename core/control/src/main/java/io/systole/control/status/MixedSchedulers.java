@@ -20,7 +20,7 @@ public final class MixedSchedulers {
                         .toList();
         List<NodeName> stock =
                 joined.stream()
-                        .filter(it -> !cluster.reports().checks().schedulers().contains(it))
+                        .filter(it -> !cluster.reports().prechecks().schedulers().contains(it))
                         .toList();
         // Without any report this is a saved or simulated cluster.
         if (stock.isEmpty() || stock.size() == joined.size()) return Optional.empty();

@@ -1,6 +1,6 @@
 package io.systole.control.status;
 
-import io.systole.control.edit.CibValues;
+import io.systole.control.report.HostReport;
 import io.systole.control.report.LoadReport;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.view.Snapshot;
@@ -15,10 +15,9 @@ final class SilentDaemons {
     /// The reported failures, and one for each host that is silent without a known cause.
     static List<TaskFailure> withReportedFailures(Snapshot cluster) {
         var failures = new ArrayList<>(cluster.reports().failures());
-        for (LoadReport report : cluster.reports().checks().loads()) {
+        for (HostReport<LoadReport> report : cluster.hostReports(LoadReport.TYPE)) {
             var host = Optional.of(report.host());
-            if (!report.isFresh(cluster.now())
-                    && CibValues.isOnline(cluster.document(), report.host())
+            if (report instanceof HostReport.Outdated
                     && failures.stream()
                             .noneMatch(it -> it.host().equals(host) && it.task().equals("load")))
                 failures.add(

@@ -11,7 +11,9 @@ import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.FenceAction;
+import io.systole.control.report.HostReport;
 import io.systole.control.report.PastFencing;
+import io.systole.control.report.ReportType;
 import io.systole.control.report.SchedulerNotice;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -77,6 +79,14 @@ public final class Snapshot {
 
     public DaemonReports reports() {
         return reports;
+    }
+
+    /// Returns the report of this type from each cluster node that is online.
+    public <T> List<HostReport<T>> hostReports(ReportType<T> type) {
+        return clusterNodes().stream()
+                .filter(host -> CibValues.isOnline(document, host))
+                .map(host -> reports.attributes().read(type, host, now))
+                .toList();
     }
 
     public synchronized Cib cib() {

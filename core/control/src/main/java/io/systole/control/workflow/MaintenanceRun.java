@@ -145,7 +145,7 @@ public final class MaintenanceRun {
     public static boolean hasRebooted(Snapshot cluster, NodeName host, String formerBoot) {
         return CibValues.hasJoined(cluster.document(), host)
                 && cluster.reports()
-                        .checks()
+                        .prechecks()
                         .boot(host)
                         .filter(it -> !it.equals(formerBoot))
                         .isPresent();
@@ -328,7 +328,7 @@ public final class MaintenanceRun {
         return noting(
                 with(cluster.document(), host, State.WORKING),
                 host,
-                it -> RunOptions.emptied(it, cluster.reports().checks().boot(host)));
+                it -> RunOptions.emptied(it, cluster.reports().prechecks().boot(host)));
     }
 
     /// After the last host, moves all resources back that are still elsewhere. All at once, so that the

@@ -243,7 +243,7 @@ public record ServiceCheck(String spec, Duration timeout) {
         return cluster.clusterNodes().stream()
                 .filter(it ->
                         CibValues.isOnline(cluster.document(), it)
-                                && cluster.reports().checks().boot(it).isEmpty())
+                                && cluster.reports().prechecks().boot(it).isEmpty())
                 .toList();
     }
 }

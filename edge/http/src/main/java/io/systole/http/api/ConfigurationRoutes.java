@@ -7,6 +7,7 @@ import io.systole.cib.validation.CibValidator;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.secret.CibMasking;
 import io.systole.http.api.ApiResponse.Done;
@@ -110,13 +111,13 @@ record ConfigurationRoutes(
                 call.reason()
                         .map(reason -> CibValues.withOption(given, CibValues.REASON, reason))
                         .orElse(given);
-        Optional<String> refusal = cluster.change(basis, changed, call.user().name());
-        if (refusal.isEmpty()) {
+        if (!(cluster.change(basis, changed, call.user().name())
+                instanceof ClusterReply.Refused(var reason))) {
             RequestSubmitter.log(call, "PUT /v1/configuration");
             return new Done();
         }
         if (!tag(cluster.document()).equals(expected)) throw outdated();
-        throw Refusal.of(409, "Refused", "The cluster refused it: " + refusal.get());
+        throw Refusal.of(409, "Refused", "The cluster refused it: " + reason);
     }
 
     private Element unmasked(Element given, Element basis) {

@@ -2,6 +2,7 @@ package io.systole.http.api;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
@@ -104,14 +105,15 @@ record FencingRoutes(Cluster cluster, ClusterFeed feed) {
                 };
         RequestSubmitter.log(call, "systole fence " + host);
         var answer =
-                new CompletableFuture<Optional<String>>()
-                        .completeOnTimeout(Optional.empty(), REFUSAL_SECONDS, TimeUnit.SECONDS);
+                new CompletableFuture<ClusterReply>()
+                        .completeOnTimeout(
+                                ClusterReply.ACCEPTED, REFUSAL_SECONDS, TimeUnit.SECONDS);
         Thread.ofVirtual()
                 .start(() -> {
-                    Optional<String> refusal = cluster.fence(host, action);
-                    boolean isLate = !answer.complete(refusal);
+                    ClusterReply reply = cluster.fence(host, action);
+                    boolean isLate = !answer.complete(reply);
                     if (isLate)
-                        refusal.ifPresent(reason ->
+                        reply.ifRefused(reason ->
                                 feed.announce(
                                         "%s could not be fenced: %s.".formatted(host, reason)));
                 });

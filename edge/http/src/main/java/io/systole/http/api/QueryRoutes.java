@@ -6,8 +6,14 @@ import io.systole.control.diagnosis.ClusterDiagnosis;
 import io.systole.control.diagnosis.Finding;
 import io.systole.control.edit.Drain;
 import io.systole.control.plan.PlanReport;
+import io.systole.control.report.Autostart;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.LoadReport;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedPrecheck;
+import io.systole.control.report.ReportAttributes;
+import io.systole.control.report.VmFinding;
 import io.systole.control.request.Request;
 import io.systole.control.why.WhyReport;
 import io.systole.http.api.ApiResponse.Data;
@@ -15,6 +21,7 @@ import io.systole.http.feed.ClusterFeed;
 import io.systole.http.feed.FeedSnapshot;
 import io.systole.model.NodeName;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
@@ -30,6 +37,16 @@ record QueryRoutes(
     /// @param findings the worst first
     public record Findings(List<Finding.Data> findings) {}
 
+    /// The response of `/v1/checks`: the components of [HostPrechecks], and the hosts' load reports.
+    public record Checks(
+            List<MigrationProblem> problems,
+            Map<String, String> boots,
+            List<NodeName> schedulers,
+            List<LoadReport> loads,
+            List<MissedPrecheck> missed,
+            List<Autostart> autostarts,
+            List<VmFinding> findings) {}
+
     List<Route> routes() {
         return List.of(
                 Route.ask(
@@ -40,10 +57,15 @@ record QueryRoutes(
                         (_, question) -> plan(question)),
                 Route.get(
                                 "/v1/checks",
-                                HostPrechecks.class,
+                                Checks.class,
                                 "What the hosts have found against migrations; with repeat=true they check again",
                                 this::checks)
                         .with("repeat"),
+                Route.get(
+                        "/v1/reports",
+                        ReportAttributes.class,
+                        "The node attributes with the hosts' reports, for Systole's own commands",
+                        _ -> Data.of(cluster.reportAttributes())),
                 Route.get(
                         "/v1/doctor",
                         Findings.class,
@@ -66,11 +88,11 @@ record QueryRoutes(
 
         if (!question.maintain().isEmpty()
                 || NameValidator.hosts(now.document(), question.drain()).stream()
-                        .anyMatch(it -> !Drain.isOn(now.document(), it))) cluster.repeatChecks();
+                        .anyMatch(it -> !Drain.isOn(now.document(), it))) cluster.repeatPrechecks();
         DaemonReports reports = cluster.reports();
         return questions.ask(
                 now.document(),
-                "plan " + question + reports.checks().problems() + reports.checks().missed(),
+                "plan " + question + reports.prechecks().problems() + reports.prechecks().missed(),
                 () ->
                         question.answer(
                                 now,
@@ -90,9 +112,22 @@ record QueryRoutes(
                                         .toList()));
     }
 
-    private Data<HostPrechecks> checks(ApiRequest call) throws InterruptedException {
-        if (call.isSet("repeat")) cluster.repeatChecks();
-        return Data.of(cluster.checks());
+    private Data<Checks> checks(ApiRequest call) throws InterruptedException {
+        if (call.isSet("repeat")) cluster.repeatPrechecks();
+        HostPrechecks found = cluster.prechecks();
+        List<LoadReport> loads =
+                feed.present().hostReports(LoadReport.TYPE).stream()
+                        .flatMap(it -> it.latest().stream())
+                        .toList();
+        return Data.of(
+                new Checks(
+                        found.problems(),
+                        found.boots(),
+                        found.schedulers(),
+                        loads,
+                        found.missed(),
+                        found.autostarts(),
+                        found.findings()));
     }
 
     private Data<WhyReport> why(String thing) throws InterruptedException {

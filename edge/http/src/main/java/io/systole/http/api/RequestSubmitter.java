@@ -1,6 +1,7 @@
 package io.systole.http.api;
 
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.execution.RequestSubmission;
 import io.systole.control.execution.RequestSubmission.Checked;
@@ -110,7 +111,7 @@ final class RequestSubmitter {
     /// Refuses a maintenance run that would get stuck at one of its hosts.
     RunPlan checkRun(ApiRequest call, List<NodeName> hosts) throws InterruptedException {
         Cluster cluster = operated.apply(call.user()).cluster();
-        cluster.repeatChecks();
+        cluster.repeatPrechecks();
         Snapshot now = feed.present().with(cluster.reports());
         RunPlan plan = questions.work(() -> RunPlan.of(now, hosts, call.isSet(Route.FORCE)));
         check(questions.work(plan::obstacle));
@@ -134,6 +135,10 @@ final class RequestSubmitter {
     /// @param reason as a sentence
     static Refusal refusal(String reason) {
         return Refusal.of(409, "Not possible", reason);
+    }
+
+    static void check(ClusterReply reply) {
+        check(reply.refusal());
     }
 
     /// @param refusal the reason as a sentence, if there is one

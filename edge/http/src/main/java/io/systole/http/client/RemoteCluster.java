@@ -5,6 +5,7 @@ import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
 import io.systole.control.DaemonReportsCache;
 import io.systole.control.execution.ClusterTime;
 import io.systole.control.history.ConfigurationHistory;
@@ -15,8 +16,10 @@ import io.systole.control.report.DaemonReports;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LeftoverDomain;
+import io.systole.control.report.LoadReport;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
 import io.systole.control.report.TaskFailure;
@@ -193,24 +196,24 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     /// Returns when the change can be seen in the document.
     @Override
-    public Optional<String> change(Element basis, Element changed) {
+    public ClusterReply change(Element basis, Element changed) {
         CibVersion version = CibVersion.of(basis);
-        Optional<String> refusal =
+        ClusterReply reply =
                 server.put(
                         "/v1/configuration",
                         CibWriter.write(changed.child("configuration").orElseThrow()),
                         "\"%d.%d\"".formatted(version.adminEpoch(), version.epoch()));
         refresh();
-        return refusal;
+        return reply;
     }
 
     @Override
-    public Optional<String> cleanUp(String resource) {
+    public ClusterReply cleanUp(String resource) {
         return server.post("/v1/resources/%s/cleanup".formatted(escaped(resource)), "");
     }
 
     @Override
-    public Optional<String> cleanUpDespiteRisk(String resource, Optional<NodeName> host) {
+    public ClusterReply cleanUpDespiteRisk(String resource, Optional<NodeName> host) {
         return server.post(
                 "/v1/resources/%s/cleanup?acceptOutages=true".formatted(escaped(resource)), "");
     }
@@ -227,12 +230,12 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     /// Returns when it has begun.
     @Override
-    public Optional<String> fence(NodeName host, FenceAction action) {
+    public ClusterReply fence(NodeName host, FenceAction action) {
         return server.post("/v1/fencings", Json.line(Map.of("host", host, "action", action)));
     }
 
     @Override
-    public Optional<String> confirmOff(NodeName host) {
+    public ClusterReply confirmOff(NodeName host) {
         return server.post("/v1/fencings/%s/confirm".formatted(escaped(host.value())), "");
     }
 
@@ -270,6 +273,26 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     @Override
+    public ReportAttributes reportAttributes() {
+        try {
+            return server.get("/v1/reports", ReportAttributes.class);
+        } catch (RemoteException failure) {
+            return failure.reason() == Reason.UNKNOWN
+                    ? loadsOfOlderServer()
+                    : ReportAttributes.unreadable(error(failure));
+        }
+    }
+
+    private ReportAttributes loadsOfOlderServer() {
+        record Checks(List<LoadReport> loads) {}
+        try {
+            return ReportAttributes.ofLoads(server.get("/v1/checks", Checks.class).loads());
+        } catch (RemoteException failure) {
+            return ReportAttributes.unreadable(error(failure));
+        }
+    }
+
+    @Override
     public List<TaskFailure> failures() {
         record State(List<TaskFailure> failures) {}
         return server.get("/v1/state", State.class).failures();
@@ -279,7 +302,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     /// An older server does not know them.
     @Override
-    public HostPrechecks checks() {
+    public HostPrechecks prechecks() {
         try {
             HostPrechecks checks = server.get("/v1/checks", HostPrechecks.class);
             return repetitionError.map(checks::notRepeated).orElse(checks);
@@ -306,7 +329,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     public boolean leaseRun(boolean isHeld) {
         try {
             return server.post("/v1/maintenance/command", "{\"held\":%s}".formatted(isHeld))
-                    .isEmpty();
+                    .isAccepted();
         } catch (RemoteException e) {
             return false;
         } finally {
@@ -315,7 +338,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     @Override
-    public void repeatChecks() {
+    public void repeatPrechecks() {
         try {
             server.get("/v1/checks?repeat=true");
             repetitionError = Optional.empty();
@@ -348,7 +371,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     @Override
-    public List<LeftoverDomain> domainTroubles() {
+    public List<LeftoverDomain> leftoverDomains() {
         return troubles.of(server);
     }
 

@@ -1,5 +1,6 @@
 package io.systole.http.client;
 
+import io.systole.control.ClusterReply;
 import io.systole.http.client.RemoteException.Reason;
 import io.systole.http.json.MalformedJson;
 import io.systole.http.json.RecordReader;
@@ -74,19 +75,17 @@ public final class RemoteServer implements AutoCloseable {
         }
     }
 
-    /// @return why it was refused, if it was
-    Optional<String> post(String path, String json) {
+    ClusterReply post(String path, String json) {
         var response =
                 send(
                         request(path)
                                 .timeout(LONGEST)
                                 .header("Content-Type", "application/json")
                                 .POST(BodyPublishers.ofString(json)));
-        return refusal(response);
+        return reply(response);
     }
 
-    /// @return why it was refused, if it was
-    Optional<String> put(String path, String xml, String tag) {
+    ClusterReply put(String path, String xml, String tag) {
         var response =
                 send(
                         request(path)
@@ -94,7 +93,7 @@ public final class RemoteServer implements AutoCloseable {
                                 .header("Content-Type", "application/xml")
                                 .header("If-Match", tag)
                                 .PUT(BodyPublishers.ofString(xml)));
-        return refusal(response);
+        return reply(response);
     }
 
     /// An answer that does not end.
@@ -121,8 +120,8 @@ public final class RemoteServer implements AutoCloseable {
     }
 
     private HttpResponse<String> checked(HttpResponse<String> response) {
-        refusal(response)
-                .ifPresent(reason -> {
+        reply(response)
+                .ifRefused(reason -> {
                     boolean isUnknown = response.statusCode() == 404;
                     throw new RemoteException(
                             isUnknown ? Reason.UNKNOWN : Reason.REFUSED, url + ": " + reason);
@@ -130,14 +129,14 @@ public final class RemoteServer implements AutoCloseable {
         return response;
     }
 
-    private Optional<String> refusal(HttpResponse<String> response) {
-        if (response.statusCode() < FAILURE) return Optional.empty();
+    private ClusterReply reply(HttpResponse<String> response) {
+        if (response.statusCode() < FAILURE) return ClusterReply.ACCEPTED;
         record Problem(String detail, Optional<String> remedy) {}
         var problem = parsed(response.body(), Problem.class);
         String reason = problem.detail() + problem.remedy().map(it -> " " + it).orElse("");
         boolean isForbidden = response.statusCode() == 401 || response.statusCode() == 403;
         if (isForbidden) throw new RemoteException(Reason.NOT_ALLOWED, url + ": " + reason);
-        return Optional.of(reason);
+        return new ClusterReply.Refused(reason);
     }
 
     @Override

@@ -151,7 +151,7 @@ public final class ClusterFeed implements AutoCloseable {
 
     /// They change without the document.
     private boolean hasOtherTroubles() {
-        return !cluster.domainTroubles().equals(latest.status().troubles());
+        return !cluster.leftoverDomains().equals(latest.status().troubles());
     }
 
     private boolean isOutdated(ClusterView view) {
@@ -228,7 +228,7 @@ public final class ClusterFeed implements AutoCloseable {
                 snapshot,
                 view,
                 ClusterStatus.of(snapshot, view, cluster.migrations())
-                        .with(cluster.domainTroubles()),
+                        .with(cluster.leftoverDomains()),
                 name);
     }
 

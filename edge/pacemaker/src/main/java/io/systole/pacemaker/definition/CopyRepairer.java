@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.facts.CopyReport;
 import io.systole.control.facts.CopyReport.State;
@@ -214,8 +215,8 @@ public final class CopyRepairer {
         for (String vm : repaired)
             if (histories.entries(host.value(), vm).stream()
                     .anyMatch(it -> it.exitCode() == ExitCode.NOT_INSTALLED)) {
-                Optional<String> refusal = cluster.cleanUp(vm, host);
-                if (refusal.isPresent()) throw new IOException(refusal.get());
+                if (cluster.cleanUp(vm, host) instanceof ClusterReply.Refused(var reason))
+                    throw new IOException(reason);
             }
     }
 }

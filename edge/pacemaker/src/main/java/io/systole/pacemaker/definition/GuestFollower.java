@@ -3,7 +3,7 @@ package io.systole.pacemaker.definition;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OutdatedDisk;
-import io.systole.control.Cluster;
+import io.systole.control.CibStore;
 import io.systole.control.definition.DeviceChange;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.DefinitionNotes;
@@ -41,7 +41,7 @@ public final class GuestFollower {
     private static final Duration TOLERATED = Duration.ofSeconds(10);
 
     private final NodeName host;
-    private final Cluster cluster;
+    private final CibStore cluster;
     private final NoteWriter writer;
     private final Predicate<String> areCopiesEqual;
     private final InstantSource clock;
@@ -59,7 +59,7 @@ public final class GuestFollower {
     /// @param areCopiesEqual whether all hosts report the same definition of a VM
     public GuestFollower(
             NodeName host,
-            Cluster cluster,
+            CibStore cluster,
             RootHelper helper,
             Predicate<String> areCopiesEqual,
             InstantSource clock,

@@ -4,7 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.DefinitionVersion;
-import io.systole.control.Cluster;
+import io.systole.control.CibStore;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
@@ -23,11 +24,11 @@ final class NoteWriter {
     private static final int ATTEMPTS = 10;
 
     private final NodeName host;
-    private final Cluster cluster;
+    private final CibStore cluster;
     private final RootHelper helper;
     private final ConfigurationToken token = new ConfigurationToken();
 
-    NoteWriter(NodeName host, Cluster cluster, RootHelper helper) {
+    NoteWriter(NodeName host, CibStore cluster, RootHelper helper) {
         this.host = host;
         this.cluster = cluster;
         this.helper = helper;
@@ -75,10 +76,10 @@ final class NoteWriter {
                     && !CibValues.option(document, "no-quorum-policy")
                             .equals(Optional.of("ignore")))
                 throw new IOException("the cluster has no quorum");
-            Optional<String> refusal = cluster.change(document, changed);
-            if (refusal.isEmpty()) return;
+            if (!(cluster.change(document, changed) instanceof ClusterReply.Refused(var reason)))
+                return;
             if (attempt == ATTEMPTS || CibValues.isSame(document, cluster.document()))
-                throw new IOException(refusal.get());
+                throw new IOException(reason);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.cib.secret.Secrets;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
 import io.systole.control.DaemonReportsCache;
 import io.systole.control.definition.DomainHosts;
 import io.systole.control.edit.CibValues;
@@ -15,6 +16,8 @@ import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
+import io.systole.control.report.ReportAttributes;
+import io.systole.control.report.ReportType;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
 import io.systole.control.report.TaskFailure;
@@ -35,6 +38,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -130,27 +134,27 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public Optional<String> change(Element basis, Element changed) {
+    public ClusterReply change(Element basis, Element changed) {
         return change(basis, changed, Optional.empty());
     }
 
     @Override
-    public Optional<String> change(Element basis, Element changed, String user) {
+    public ClusterReply change(Element basis, Element changed, String user) {
         return change(basis, changed, Optional.of(user));
     }
 
     /// Returns when the change can be seen in the document.
-    private Optional<String> change(Element basis, Element changed, Optional<String> user) {
+    private ClusterReply change(Element basis, Element changed, Optional<String> user) {
         guard.run();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Element now = document();
             if (!CibValues.isSame(basis, now))
-                return Optional.of("the configuration has changed meanwhile");
-            if (CibValues.isSame(now, changed)) return Optional.empty();
+                return new ClusterReply.Refused("the configuration has changed meanwhile");
+            if (CibValues.isSame(now, changed)) return ClusterReply.ACCEPTED;
             CibVersion own = CibVersion.of(now);
             CibVersion version = tools.versionForPatch(now);
             if (version.next().compareTo(own.next()) < 0)
-                return Optional.of(
+                return new ClusterReply.Refused(
                         "this host has a later CIB (%s) than the DC (%s); if that stays so, restart Pacemaker here"
                                 .formatted(own, version));
             if (version.next().compareTo(own.next()) > 0) {
@@ -163,16 +167,16 @@ public final class LiveCluster implements Cluster, AutoCloseable {
                         version.next().in(configurationOnly(now, changed)),
                         user);
                 latest.await(it -> CibVersion.of(it).compareTo(version.next()) >= 0, ARRIVAL);
-                return Optional.empty();
+                return ClusterReply.ACCEPTED;
             } catch (ToolException problem) {
                 if (problem.reason() != Reason.OUTDATED)
-                    return Optional.of(
+                    return new ClusterReply.Refused(
                             Secrets.of(now, changed)
                                     .maskedIn(String.valueOf(problem.getMessage())));
                 latest.await(it -> !CibVersion.of(it).equals(own), ARRIVAL);
             }
         }
-        return Optional.of("the cluster is too busy, try again");
+        return new ClusterReply.Refused("the cluster is too busy, try again");
     }
 
     /// The document without its status, which is not ours to write.
@@ -181,17 +185,17 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public Optional<String> cleanUp(String resource) {
-        return refusal(() -> tools.refresh(resource));
+    public ClusterReply cleanUp(String resource) {
+        return reply(() -> tools.refresh(resource));
     }
 
     @Override
-    public Optional<String> cleanUp(String resource, NodeName host) {
-        return refusal(() -> tools.refresh(resource, host.value()));
+    public ClusterReply cleanUp(String resource, NodeName host) {
+        return reply(() -> tools.refresh(resource, host.value()));
     }
 
     @Override
-    public Reported<List<String>> fenceDevices(NodeName host) {
+    public Reported<List<String>> fenceDevices(NodeName host, Element document) {
         try {
             return new Reported.Known<>(tools.fenceDevices(host.value()));
         } catch (ToolException unknown) {
@@ -200,21 +204,21 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public Optional<String> fence(NodeName host, FenceAction action) {
-        return refusal(() -> tools.fence(host.value(), action));
+    public ClusterReply fence(NodeName host, FenceAction action) {
+        return reply(() -> tools.fence(host.value(), action));
     }
 
     @Override
-    public Optional<String> fence(NodeName host, FenceAction action, Duration patience) {
+    public ClusterReply fence(NodeName host, FenceAction action, Duration timeout) {
         checkMayChange();
         return CompletableFuture.supplyAsync(() -> fence(host, action), Thread::startVirtualThread)
-                .completeOnTimeout(Optional.empty(), patience.toSeconds(), TimeUnit.SECONDS)
+                .completeOnTimeout(ClusterReply.ACCEPTED, timeout.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
 
     @Override
-    public Optional<String> confirmOff(NodeName host) {
-        return refusal(() -> tools.confirmOff(host.value()));
+    public ClusterReply confirmOff(NodeName host) {
+        return reply(() -> tools.confirmOff(host.value()));
     }
 
     @Override
@@ -251,7 +255,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
                         .filter(it -> !it.equals("pacemaker"))
                         .isPresent()
                 && CibValues.coordinator(document())
-                        .filter(it -> !reports().checks().schedulers().contains(it))
+                        .filter(it -> !reports().prechecks().schedulers().contains(it))
                         .isPresent();
     }
 
@@ -270,8 +274,20 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public HostPrechecks checks() {
+    public HostPrechecks prechecks() {
         return checks.of(document());
+    }
+
+    @Override
+    public ReportAttributes reportAttributes() {
+        try {
+            var values = new TreeMap<String, Map<String, String>>();
+            for (ReportType<?> type : ReportAttributes.TYPES)
+                values.put(type.attribute(), tools.attribute(type.attribute()));
+            return new ReportAttributes(values, Optional.empty());
+        } catch (ToolException unknown) {
+            return ReportAttributes.unreadable(unknown.getMessage());
+        }
     }
 
     @Override
@@ -280,7 +296,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public void repeatChecks() throws InterruptedException {
+    public void repeatPrechecks() throws InterruptedException {
         checks.repeat(document());
         reports.clear();
     }
@@ -307,8 +323,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public Optional<String> reboot(NodeName host) {
-        return refusal(() -> tools.reboot(host.value()));
+    public ClusterReply reboot(NodeName host) {
+        return reply(() -> tools.reboot(host.value()));
     }
 
     @Override
@@ -317,7 +333,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public List<LeftoverDomain> domainTroubles() {
+    public List<LeftoverDomain> leftoverDomains() {
         return domains.troubles(document());
     }
 
@@ -326,13 +342,13 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         void make() throws ToolException;
     }
 
-    private Optional<String> refusal(Request request) {
+    private ClusterReply reply(Request request) {
         guard.run();
         try {
             request.make();
-            return Optional.empty();
+            return ClusterReply.ACCEPTED;
         } catch (ToolException problem) {
-            return Optional.of(problem.getMessage());
+            return new ClusterReply.Refused(problem.getMessage());
         } finally {
             // The fence history has an attempt that has failed, too.
             reports.clear();

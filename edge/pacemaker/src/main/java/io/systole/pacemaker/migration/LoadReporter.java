@@ -110,7 +110,7 @@ public final class LoadReporter {
         if (measured.isEmpty()) return;
         LoadReport report = measured.get();
         if (published.stream().noneMatch(it -> it.host().equals(host) && it.standsFor(report)))
-            tools.setPrivateAttribute(LoadReport.ATTRIBUTE, report.format());
+            tools.setPrivateAttribute(LoadReport.TYPE.attribute(), report.format());
         hasReported = true;
     }
 
@@ -121,18 +121,9 @@ public final class LoadReporter {
 
     private static List<LoadReport> read(PacemakerTools tools, Element document)
             throws ToolException {
-        Map<String, String> texts = tools.attribute(LoadReport.ATTRIBUTE);
+        Map<String, String> texts = tools.attribute(LoadReport.TYPE.attribute());
         return CibValues.clusterNodes(document).keySet().stream()
                 .flatMap(it -> LoadReport.parse(it, texts.getOrDefault(it.value(), "")).stream())
                 .toList();
-    }
-
-    /// The load of a host without a report is unknown.
-    static List<LoadReport> reports(PacemakerTools tools, Element document) {
-        try {
-            return read(tools, document);
-        } catch (ToolException unknown) {
-            return List.of();
-        }
     }
 }

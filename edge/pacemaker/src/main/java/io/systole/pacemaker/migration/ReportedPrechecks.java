@@ -7,6 +7,7 @@ import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.control.migration.VmFindings;
 import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.ReportType;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.handover.Handover;
 import io.systole.pacemaker.tools.PacemakerTools;
@@ -24,7 +25,12 @@ import java.util.TreeMap;
 public final class ReportedPrechecks {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
-    private static final Duration MAX_AGE = PrecheckRunner.INTERVAL.plusMinutes(5);
+    private static final ReportType<PrecheckReport> TYPE =
+            new ReportType<>(
+                    PrecheckReport.ATTRIBUTE,
+                    PrecheckRunner.INTERVAL.plusMinutes(5),
+                    (_, text) -> PrecheckReport.parse(text),
+                    PrecheckReport::at);
 
     /// How long a `systoled` that has ended is expected back.
     private static final Duration RESTART = Duration.ofMinutes(1);
@@ -36,7 +42,7 @@ public final class ReportedPrechecks {
     private record Request(long number, Instant at, Optional<String> error) {}
 
     /// @param ended when its `systoled` has ended, if that was after the report
-    private record HostReport(PrecheckReport report, Optional<Instant> ended) {}
+    private record ReceivedReport(PrecheckReport report, Optional<Instant> ended) {}
 
     private final PacemakerTools tools;
     private final InstantSource clock;
@@ -50,7 +56,7 @@ public final class ReportedPrechecks {
     }
 
     public HostPrechecks of(Element document) {
-        Map<NodeName, HostReport> reports;
+        Map<NodeName, ReceivedReport> reports;
         List<NodeName> schedulers;
         try {
             reports = reports(document);
@@ -63,7 +69,7 @@ public final class ReportedPrechecks {
         var boots = new TreeMap<String, String>();
         for (NodeName host : CibValues.clusterNodes(document).keySet()) {
             if (!CibValues.isOnline(document, host)) continue;
-            HostReport reported = reports.get(host);
+            ReceivedReport reported = reports.get(host);
             HostPrecheckStatus answer =
                     reported == null ? new HostPrecheckStatus.Missing() : answer(reported, latest);
             answers.put(host, answer);
@@ -75,13 +81,12 @@ public final class ReportedPrechecks {
                 PrecheckPolicy.problems(results, document),
                 boots,
                 schedulers,
-                LoadReporter.reports(tools, document),
                 PrecheckPolicy.missed(answers),
                 PrecheckPolicy.autostarts(results),
                 VmFindings.reported(results, document));
     }
 
-    private HostPrecheckStatus answer(HostReport reported, Request request) {
+    private HostPrecheckStatus answer(ReceivedReport reported, Request request) {
         List<PrecheckResult> results = reported.report().results();
         if (reported.ended().isPresent())
             return isWithin(RESTART, reported.ended().get())
@@ -125,7 +130,7 @@ public final class ReportedPrechecks {
         }
     }
 
-    private boolean isAwaited(HostReport reported, Request request) {
+    private boolean isAwaited(ReceivedReport reported, Request request) {
         return switch (answer(reported, request)) {
             case HostPrecheckStatus.Late _, HostPrecheckStatus.Restarting _ -> true;
             case HostPrecheckStatus.Current _ -> !reported.report().isFinal();
@@ -136,15 +141,17 @@ public final class ReportedPrechecks {
         };
     }
 
-    private Map<NodeName, HostReport> reports(Element document) throws ToolException {
-        var reports = new LinkedHashMap<NodeName, HostReport>();
+    private Map<NodeName, ReceivedReport> reports(Element document) throws ToolException {
+        var reports = new LinkedHashMap<NodeName, ReceivedReport>();
         Map<String, String> texts = tools.attribute(PrecheckReport.ATTRIBUTE);
         if (texts.isEmpty()) return reports;
         Map<String, String> ends = tools.attribute(PrecheckReport.ENDED);
         for (NodeName host : CibValues.clusterNodes(document).keySet())
-            PrecheckReport.parse(texts.getOrDefault(host.value(), ""))
-                    .filter(it -> CibValues.isOnline(document, host) && isWithin(MAX_AGE, it.at()))
-                    .map(it -> new HostReport(it, it.ended(ends.getOrDefault(host.value(), ""))))
+            TYPE.read(host, texts, clock.instant())
+                    .current()
+                    .filter(_ -> CibValues.isOnline(document, host))
+                    .map(it ->
+                            new ReceivedReport(it, it.ended(ends.getOrDefault(host.value(), ""))))
                     .ifPresent(it -> reports.put(host, it));
         return reports;
     }

@@ -11,6 +11,7 @@ import io.systole.control.output.AnsiColors;
 import io.systole.control.output.StatusTable;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
 import io.systole.control.report.TaskFailure;
@@ -121,6 +122,7 @@ class FailingTasksTest {
                         Optional.empty(),
                         new Reported.Known<>(List.of()),
                         HostPrechecks.NONE,
+                        ReportAttributes.NONE,
                         FailingTasks.of(tools, DOCUMENT, Optional.empty()),
                         RunCommandState.UNKNOWN);
         var snapshot = new Snapshot(DOCUMENT, Instant.EPOCH, _ -> Policy.CONTINUITY, reports);

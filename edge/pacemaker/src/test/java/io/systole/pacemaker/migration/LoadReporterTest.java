@@ -203,7 +203,7 @@ class LoadReporterTest {
     }
 
     private LoadReport report() {
-        return LoadReport.parse(HOST, attributes.getOrDefault(LoadReport.ATTRIBUTE, ""))
+        return LoadReport.parse(HOST, attributes.getOrDefault(LoadReport.TYPE.attribute(), ""))
                 .orElseThrow();
     }
 

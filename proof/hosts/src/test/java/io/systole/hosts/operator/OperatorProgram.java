@@ -122,7 +122,7 @@ final class OperatorProgram {
     }
 
     private String change(Element changed) {
-        return cluster.change(seen, changed).orElse("done");
+        return cluster.change(seen, changed).refusal().orElse("done");
     }
 
     /// Whether the copy is the document that `cibadmin` tells.

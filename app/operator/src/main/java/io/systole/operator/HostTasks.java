@@ -1,0 +1,236 @@
+package io.systole.operator;
+
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.TaskFailure;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.operator.PeriodicTask.Pause;
+import io.systole.pacemaker.definition.CopyRepairer;
+import io.systole.pacemaker.definition.GuestFollower;
+import io.systole.pacemaker.facts.FactReporter;
+import io.systole.pacemaker.live.FailingTasks;
+import io.systole.pacemaker.live.LiveCluster;
+import io.systole.pacemaker.migration.LoadReporter;
+import io.systole.pacemaker.migration.LocalHypervisor;
+import io.systole.pacemaker.migration.MigrationReporter;
+import io.systole.pacemaker.migration.PrecheckRunner;
+import io.systole.pacemaker.migration.ReportedPrechecks;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
+import io.systole.pacemaker.xen.XenDomainMonitor;
+import io.systole.pacemaker.xen.Xl;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// The [PeriodicTask]s by which `systoled` supervises its own host and publishes the host's reports.
+///
+/// They rest while the connection to Pacemaker is lost, because the CIB may then be out of date.
+record HostTasks(
+        NodeName host,
+        LiveCluster cluster,
+        PacemakerTools tools,
+        FailingTasks tasks,
+        InstantSource clock,
+        Consumer<String> log) {
+
+    /// @param balancer runs after each measurement of the load
+    void start(Balancer balancer) {
+        superviseMigrations();
+        monitorXenDomains();
+        runPrechecks(reportFacts(), followGuests(), repairCopies());
+        measureAndBalance(balancer);
+        publishFailures();
+    }
+
+    private void repeat(
+            String name, Pause pause, String consequence, String recovery, Runnable step) {
+        new PeriodicTask(
+                        name,
+                        pause,
+                        tasks.task(name, recovery),
+                        consequence,
+                        () -> {
+                            if (cluster.problem().isEmpty()) step.run();
+                        })
+                .start();
+    }
+
+    private void superviseMigrations() {
+        var reporter =
+                new MigrationReporter(
+                        host,
+                        tools,
+                        LocalHypervisor.ofThisHost(),
+                        tasks.task(
+                                "hypervisor", "The progress of migrations is no longer missing."),
+                        log);
+        repeat(
+                "migrations",
+                Pause.of(Duration.ofSeconds(1)),
+                "Migrations are not supervised",
+                "Migrations are supervised again.",
+                () -> reporter.update(snapshot()));
+    }
+
+    private void monitorXenDomains() {
+        String recovery = "Xen's domains are listed again.";
+        var monitor =
+                new XenDomainMonitor(
+                        Xl.ofThisHost(),
+                        tools,
+                        cluster::document,
+                        clock,
+                        tasks.task("xen", recovery),
+                        log);
+        repeat(
+                "xen",
+                Pause.of(Duration.ofSeconds(1)),
+                "Leftovers of failed migrations are not seen",
+                recovery,
+                () -> monitor.update(host));
+    }
+
+    private FactReporter reportFacts() {
+        String recovery = "This host's domains are reported again.";
+        var reporter =
+                new FactReporter(
+                        host,
+                        Programs.ofThisHost(),
+                        Xl.ofThisHost(),
+                        Path.of("/"),
+                        this::snapshot,
+                        tasks.task("facts", recovery),
+                        log);
+        repeat(
+                "facts",
+                Pause.of(FactReporter.PAUSE),
+                "This host's domains are not reported",
+                recovery,
+                reporter::update);
+        return reporter;
+    }
+
+    private GuestFollower followGuests() {
+        var reports = new ReportedPrechecks(tools, clock);
+        var follower =
+                new GuestFollower(
+                        host,
+                        cluster,
+                        LocalHypervisor.HELPER,
+                        vm -> reports.areCopiesEqual(vm, cluster.document()),
+                        clock,
+                        tasks.task(
+                                TaskFailure.GUESTS,
+                                "The definitions follow this host's guests again."),
+                        log);
+        repeat(
+                TaskFailure.GUESTS,
+                Pause.of(GuestFollower.PAUSE),
+                "The definitions do not follow this host's guests",
+                "The guests are watched again.",
+                follower::update);
+        return follower;
+    }
+
+    private CopyRepairer repairCopies() {
+        var repairer =
+                new CopyRepairer(
+                        host,
+                        cluster,
+                        LocalHypervisor.HELPER,
+                        clock,
+                        tasks.task("definitions", "This host's definitions are up to date again."),
+                        log);
+        repeat(
+                "definitions",
+                Pause.of(CopyRepairer.PAUSE),
+                "This host's definitions are not kept up to date",
+                "The definitions are compared again.",
+                repairer::update);
+        return repairer;
+    }
+
+    private void runPrechecks(FactReporter facts, GuestFollower follower, CopyRepairer repairer) {
+        var findings =
+                new PrecheckRunner.FurtherFindings() {
+                    @Override
+                    public void refresh() {
+                        follower.update();
+                    }
+
+                    @Override
+                    public List<PrecheckResult> latest() {
+                        return Stream.concat(
+                                        follower.findings().stream(), repairer.findings().stream())
+                                .toList();
+                    }
+                };
+        String recovery = "Migrations are checked again.";
+        var runner =
+                new PrecheckRunner(
+                        host,
+                        tools,
+                        LocalHypervisor.HELPER,
+                        facts,
+                        findings,
+                        this::snapshot,
+                        tasks.task("checks", recovery),
+                        log);
+        new PeriodicTask(
+                        "checks",
+                        Pause.of(PrecheckRunner.PAUSE),
+                        tasks.task("checks", recovery),
+                        "Migrations are not checked beforehand",
+                        () -> {
+                            if (cluster.problem().isEmpty()) runner.update();
+                            else runner.forget();
+                        })
+                .start();
+    }
+
+    private void measureAndBalance(Balancer balancer) {
+        var reporter =
+                new LoadReporter(
+                        host,
+                        tasks.task("load", "The load of this host is measured again."),
+                        tasks.task("load", "The load of each VM is measured again."));
+        repeat(
+                "balance",
+                () -> Thread.sleep(reporter.pause()),
+                "The load is not measured or balanced",
+                "The load is measured and balanced again.",
+                () -> {
+                    reporter.update(snapshot());
+                    balancer.step();
+                });
+    }
+
+    private void publishFailures() {
+        var publication = new RecurringFailure(log);
+        repeat(
+                "failures",
+                Pause.of(Duration.ofSeconds(5)),
+                "This host's failures are not published",
+                "This host's failures are published again.",
+                () -> {
+                    try {
+                        tasks.publish(host, tools);
+                    } catch (ToolException failure) {
+                        publication.is(
+                                "`systole status` may not show this host's failures: "
+                                        + failure.getMessage());
+                    }
+                });
+    }
+
+    private Snapshot snapshot() {
+        return new Snapshot(
+                cluster.document(), clock.instant(), named -> named.orElse(Policy.PACEMAKER));
+    }
+}

@@ -1,0 +1,69 @@
+package io.systole.operator;
+
+import io.systole.control.report.TaskStatus;
+import java.time.Duration;
+
+/// A step of `systoled` that is repeated forever in a thread of its own.
+///
+/// An exception in the step is a bug. It is reported as a failure of the task and the step is repeated, because a daemon that ended
+/// on each attempt would leave gaps in the history.
+///
+/// @param name        of the thread
+/// @param consequence what does not work while the step throws, as a sentence without a full stop
+record PeriodicTask(
+        String name, Pause pause, TaskStatus status, String consequence, Runnable step) {
+    /// The scheduler recurses along chains of dependencies. Only the part of the stack that is used costs memory.
+    private static final int STACK = 64 * 1024 * 1024;
+
+    /// The wait between two steps.
+    @FunctionalInterface
+    interface Pause {
+        void await() throws InterruptedException;
+
+        static Pause of(Duration time) {
+            return () -> Thread.sleep(time);
+        }
+    }
+
+    /// The body of a thread that is never interrupted.
+    @FunctionalInterface
+    interface Work {
+        void run() throws InterruptedException;
+    }
+
+    void start() {
+        startThread(name, this::repeat);
+    }
+
+    void repeat() throws InterruptedException {
+        while (true) {
+            runOnce();
+            pause.await();
+        }
+    }
+
+    void runOnce() {
+        try {
+            step.run();
+            status.succeeded();
+        } catch (RuntimeException bug) {
+            status.failed(
+                    "%s (%s).".formatted(consequence, bug),
+                    "This is a bug in Systole, please report it with the archive of `systole report`. The cluster is not affected.");
+        }
+    }
+
+    /// Starts a thread whose stack is large enough for the scheduler.
+    static void startThread(String name, Work work) {
+        Thread.ofPlatform()
+                .name(name)
+                .stackSize(STACK)
+                .start(() -> {
+                    try {
+                        work.run();
+                    } catch (InterruptedException e) {
+                        throw new IllegalStateException("this thread is never interrupted", e);
+                    }
+                });
+    }
+}

@@ -1,0 +1,31 @@
+package io.systole.control;
+
+import io.systole.cib.document.Element;
+import java.util.function.Consumer;
+
+/// Access to the CIB of a cluster: reads it, reports its changes, and writes a new configuration.
+public interface CibStore {
+    /// Returns the current CIB.
+    Element document();
+
+    /// Adds a listener, which receives the CIB after each change.
+    void watch(Consumer<Element> listener);
+
+    /// Writes the configuration of `changed`. This is refused if the configuration has changed since `basis` was read.
+    ClusterReply change(Element basis, Element changed);
+
+    /// Writes the configuration in the name of a user. A live cluster applies that user's ACLs, and records the name.
+    default ClusterReply change(Element basis, Element changed, String user) {
+        return change(basis, changed);
+    }
+
+    /// Throws the exception that a change would throw for lack of a permission, as far as that is known beforehand.
+    default void checkMayChange() {}
+
+    /// Drops the cached reports of the hosts, and confirms that this copy of the CIB is up to date.
+    ///
+    /// @return whether a new connection would lead to the same answers
+    default boolean confirmState() {
+        return true;
+    }
+}

@@ -1,0 +1,69 @@
+package io.systole.control;
+
+import io.systole.cib.status.FailedCheck;
+import io.systole.control.definition.DomainHosts;
+import io.systole.control.report.Reported;
+import io.systole.control.report.RunCommandState;
+import io.systole.control.workflow.ServiceCheck;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Operations on the hosts that are no change of the CIB: clean-ups, reboots, service checks, and the lease of a maintenance run.
+public interface HostControl {
+    /// Clears the failures of a resource, and probes it again.
+    ClusterReply cleanUp(String resource);
+
+    /// Cleans a resource up on one host, or on all if the cluster can't do that.
+    default ClusterReply cleanUp(String resource, NodeName host) {
+        return cleanUp(resource);
+    }
+
+    /// Cleans a resource up after the operator has accepted the risk. Only a remote server needs to know the difference.
+    default ClusterReply cleanUpDespiteRisk(String resource, Optional<NodeName> host) {
+        return host.map(it -> cleanUp(resource, it)).orElseGet(() -> cleanUp(resource));
+    }
+
+    /// Returns the host on which this program runs, if that is part of the cluster.
+    default Reported<Optional<NodeName>> thisHost() {
+        return new Reported.Known<>(Optional.empty());
+    }
+
+    /// Begins an orderly reboot. A host that is going down already may not answer, which looks like a refusal.
+    default ClusterReply reboot(NodeName host) {
+        return new ClusterReply.Refused("hosts can't be rebooted from here, so --work must do it");
+    }
+
+    /// Returns access to the hypervisors and files of the hosts. Empty unless this program runs on a real host.
+    default Optional<DomainHosts> domainHosts() {
+        return Optional.empty();
+    }
+
+    /// Runs the service check of a VM on its host, which records the result in the CIB.
+    ///
+    /// @return empty if the check has passed
+    default Reported<Optional<FailedCheck>> runServiceCheck(String vm, NodeName host, Instant now) {
+        return domainHosts()
+                .filter(DomainHosts::isAllowed)
+                .map(it ->
+                        it.ask(host, List.of(new DomainHosts.Call(DomainHosts.Verb.CHECK, vm)))
+                                .getFirst()
+                                .text())
+                .map(it -> ServiceCheck.result(vm, host, now, it))
+                .orElseGet(() ->
+                        new Reported.Unknown<>("only root on a host of the cluster can run it"));
+    }
+
+    /// Returns whether the command of a maintenance run holds its lease.
+    default RunCommandState runCommand() {
+        return RunCommandState.UNKNOWN;
+    }
+
+    /// Takes, renews or releases the lease of the command of a maintenance run.
+    ///
+    /// @return whether that was possible
+    default boolean leaseRun(boolean isHeld) {
+        return false;
+    }
+}

@@ -1,0 +1,42 @@
+package io.systole.control;
+
+import io.systole.control.quorum.Votes;
+import io.systole.control.report.DaemonReports;
+import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.LeftoverDomain;
+import io.systole.control.report.MigrationProgress;
+import io.systole.control.report.ReportAttributes;
+import io.systole.control.report.TaskFailure;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Access to what Corosync and the hosts' `systoled` report outside the CIB.
+///
+/// No method has a default, because an empty result would claim that nothing is wrong.
+public interface ReportSource {
+    /// Returns the reports that decisions and answers depend on. A cluster that is costly to query caches them for some seconds, so
+    /// calls are cheap.
+    DaemonReports reports();
+
+    /// Returns Corosync's votes, or nothing if Corosync can't be queried.
+    Optional<Votes> votes();
+
+    /// Returns the node attributes with the reports of all [ReportAttributes#TYPES].
+    ReportAttributes reportAttributes();
+
+    /// Returns the tasks that currently fail in the hosts' `systoled`.
+    List<TaskFailure> failures();
+
+    /// Returns the results of the hosts' latest migration prechecks, which may be minutes old.
+    HostPrechecks prechecks();
+
+    /// Requests new migration prechecks from all hosts, and waits up to 5 s for the results.
+    void repeatPrechecks() throws InterruptedException;
+
+    /// Returns the progress of the running live migrations, by resource, as far as the hypervisors report it.
+    Map<String, MigrationProgress> migrations();
+
+    /// Returns the domains that failed migrations have left in the hypervisors. Calls are cheap.
+    List<LeftoverDomain> leftoverDomains();
+}
