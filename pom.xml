@@ -93,6 +93,19 @@
     <tests.executor>fork_join_pool</tests.executor>
     <!-- Tests run for seconds: optimising their code costs more than it gains. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</tests.compiler>
+    <tests.junit>
+      junit.jupiter.execution.parallel.enabled=${tests.parallel}
+      junit.jupiter.execution.parallel.mode.classes.default=concurrent
+      junit.jupiter.execution.parallel.config.executor-service=${tests.executor}
+      junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+      junit.jupiter.execution.parallel.config.strategy=fixed
+      junit.jupiter.execution.parallel.config.fixed.parallelism=${tests.threads}
+      junit.jupiter.execution.parallel.config.fixed.max-pool-size=${tests.threads}
+    </tests.junit>
+
+    <!-- Surefire (*Test) and Failsafe (*IT) both read these. -->
+    <argLine>${tests.compiler} -XX:+UseSerialGC -Xmn200m -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED</argLine>
+    <trimStackTrace>true</trimStackTrace>
   </properties>
 
   <dependencyManagement>
@@ -312,19 +325,11 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <trimStackTrace>true</trimStackTrace>
+            <!-- With -Dtest and -am, most modules do not have that test. -->
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <excludedEnvironmentVariables>COLUMNS</excludedEnvironmentVariables>
-            <argLine>${tests.compiler} -XX:+UseSerialGC -Xmn200m -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED</argLine>
             <properties>
-              <configurationParameters>
-                junit.jupiter.execution.parallel.enabled=${tests.parallel}
-                junit.jupiter.execution.parallel.mode.classes.default=concurrent
-                junit.jupiter.execution.parallel.config.executor-service=${tests.executor}
-                junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-                junit.jupiter.execution.parallel.config.strategy=fixed
-                junit.jupiter.execution.parallel.config.fixed.parallelism=${tests.threads}
-                junit.jupiter.execution.parallel.config.fixed.max-pool-size=${tests.threads}
-              </configurationParameters>
+              <configurationParameters>${tests.junit}</configurationParameters>
             </properties>
             <systemPropertyVariables>
               <!-- The top folder of the project, for tests that read scenarios, examples or reference data. -->
@@ -334,6 +339,32 @@
               <systole.thorough>${systole.thorough}</systole.thorough>
             </systemPropertyVariables>
           </configuration>
+        </plugin>
+        <!-- Runs the tests that need real hosts or a browser, or take minutes, in the modules that declare it. Configured like Surefire. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.5.4</version>
+          <configuration>
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <excludedEnvironmentVariables>COLUMNS</excludedEnvironmentVariables>
+            <properties>
+              <configurationParameters>${tests.junit}</configurationParameters>
+            </properties>
+            <systemPropertyVariables>
+              <systole.home>${maven.multiModuleProjectDirectory}</systole.home>
+              <systole.rewrite>${rewrite}</systole.rewrite>
+              <systole.thorough>${systole.thorough}</systole.thorough>
+            </systemPropertyVariables>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -487,6 +518,29 @@
       <properties>
         <build.folder>target/quick</build.folder>
       </properties>
+    </profile>
+
+    <!-- -Dit.test=NAME runs only these integration tests, without the unit tests of the modules that they need. -->
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <skipTests>true</skipTests>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
 
     <!-- The whole build: the Debian package and the RPM, in app/packages/target, and all checks that they must pass. -->

@@ -29,6 +29,14 @@
   </properties>
 
   <dependencies>
+    <!-- So that -am builds the scheduler under test. -->
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-schedulerd</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <!-- For the programs that tests run on a host. -->
     <dependency>
       <groupId>io.systole</groupId>
@@ -51,7 +59,7 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
             <systole.scheduler.folder>${systole.scheduler.folder}</systole.scheduler.folder>
@@ -110,13 +118,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <id>chaos</id>
-      <properties>
-        <test>*ChaosTest</test>
-        <minutes>60</minutes>
-      </properties>
     </profile>
     <!-- These tests need the machine to themselves, so they wait for the other modules.
          Maven orders modules by the dependencies of their plugins, too. This plugin never runs, so `-pl` may leave them out. -->

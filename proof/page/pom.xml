@@ -51,6 +51,15 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <!-- These tests need the machine to themselves, so they wait for the other modules.
          Maven orders modules by the dependencies of their plugins, too. This plugin never runs, so `-pl` may leave them out. -->

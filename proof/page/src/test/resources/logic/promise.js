@@ -1,4 +1,4 @@
-/** What was tested, for `LogicTest`. */
+/** What was tested, for `LogicIT`. */
 export const results = [];
 
 /**

@@ -1,12 +1,12 @@
 package io.systole.operator;
 
-import io.systole.control.ClusterReply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.MigrationRule;
 import io.systole.control.edit.ResourceSettings;

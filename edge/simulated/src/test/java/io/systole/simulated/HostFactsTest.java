@@ -10,6 +10,7 @@ import io.systole.cib.status.HostFact;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.ReadResult;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.request.ChangePlan;
@@ -474,7 +475,7 @@ class HostFactsTest {
 
     private void change(UnaryOperator<Element> edit) {
         assertEquals(
-                Optional.empty(),
+                ClusterReply.ACCEPTED,
                 cluster.change(cluster.document(), edit.apply(cluster.document())));
     }
 

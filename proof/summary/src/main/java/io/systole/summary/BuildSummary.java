@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Prints what a build has skipped: the tests in Surefire's reports, and the lines of each module's `skipped.txt`.
+/// Prints what a build has skipped: the tests in the reports of Surefire and Failsafe, and the lines of each module's `skipped.txt`.
 ///
 ///     Summary PROJECT BUILD-DIRECTORY START-OF-THE-BUILD
 public final class BuildSummary {
@@ -37,9 +37,10 @@ public final class BuildSummary {
             Path notes = output.resolve("skipped.txt");
             if (isWrittenSince(notes, started))
                 for (String line : Files.readAllLines(notes)) lines.add("  * " + line);
-            for (Path report : children(output.resolve("surefire-reports")))
-                if (report.getFileName().toString().matches("TEST-.*\\.xml")
-                        && isWrittenSince(report, started)) skips.addAll(Skip.in(report));
+            for (String reports : List.of("surefire-reports", "failsafe-reports"))
+                for (Path report : children(output.resolve(reports)))
+                    if (report.getFileName().toString().matches("TEST-.*\\.xml")
+                            && isWrittenSince(report, started)) skips.addAll(Skip.in(report));
         }
         skips.stream()
                 .collect(groupingBy(Skip::reason, TreeMap::new, toList()))

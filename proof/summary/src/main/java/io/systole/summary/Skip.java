@@ -18,7 +18,7 @@ record Skip(String testClass, String reason) {
     static final String NO_DATA =
             "third-party regression data is not in ../shared: see \"Outside data\" in CONTRIBUTING.md";
 
-    /// Reads one of Surefire's XML reports.
+    /// Reads an XML report of Surefire or Failsafe.
     static List<Skip> in(Path report) throws IOException {
         NodeList skipped;
         try {

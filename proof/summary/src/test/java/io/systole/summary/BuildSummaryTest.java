@@ -56,9 +56,11 @@ class BuildSummaryTest {
         return "<skipped>org.opentest4j.TestAbortedException: " + reason + "\n\tat x</skipped>";
     }
 
+    /// The class `D` is an integration test.
     private void report(String testClass, String result, Instant time) throws IOException {
         write(
-                "core/cib/target/surefire-reports/TEST-" + testClass + ".xml",
+                "core/cib/target/%s-reports/TEST-%s.xml"
+                        .formatted(testClass.equals("D") ? "failsafe" : "surefire", testClass),
                 "<testsuite><testcase classname='io.%s'>%s</testcase></testsuite>"
                         .formatted(testClass, result),
                 time);

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.cli.Output;
+import io.systole.control.ClusterReply;
 import io.systole.model.NodeName;
 import io.systole.simulated.Faults;
 import io.systole.simulated.SimulatedCluster;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -44,7 +44,7 @@ abstract class TextbookCommands extends RehearsedCommands {
 
     void change(UnaryOperator<Element> change) {
         assertEquals(
-                Optional.empty(),
+                ClusterReply.ACCEPTED,
                 cluster.change(cluster.document(), change.apply(cluster.document())));
         pass(60);
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cli.dev.SimulatedClusterTime;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
@@ -35,7 +36,7 @@ class WaitCommandTest extends TextbookCommands {
     /// As another tool would, and without letting time pass.
     private void changeNow(UnaryOperator<Element> change) {
         assertEquals(
-                Optional.empty(),
+                ClusterReply.ACCEPTED,
                 cluster.change(cluster.document(), change.apply(cluster.document())));
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/// On a host whose Pacemaker does not run. `PackageTest` has a live cluster.
+/// On a host whose Pacemaker does not run. `PackageIT` has a live cluster.
 class ReportCommandTest {
     private static final String JOURNAL =
             "the agent says: login with former-secret failed\nvm differs: <graphics type='vnc' passwd='vnc-secret'/>";

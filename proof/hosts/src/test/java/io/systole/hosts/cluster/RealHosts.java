@@ -68,7 +68,9 @@ public @interface RealHosts {
             return Scheduler.directory()
                     .filter(directory -> !Files.exists(directory.resolve("pacemaker-schedulerd")))
                     .map(directory ->
-                            "there is no scheduler to test in " + directory + ": run mvn package");
+                            "there is no scheduler to test in "
+                                    + directory
+                                    + ": run mvn verify with -am");
         }
     }
 }

@@ -1,0 +1,142 @@
+package io.systole.hosts;
+
+import static io.systole.hosts.cluster.ConfigurationPart.guest;
+import static io.systole.hosts.cluster.ConfigurationPart.order;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.hosts.cluster.Cluster;
+import io.systole.hosts.cluster.ClusterSetup;
+import io.systole.hosts.cluster.RealHosts;
+import io.systole.hosts.machine.Command;
+import io.systole.hosts.machine.Host;
+import io.systole.hosts.operator.CommandLine;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/// The commands that an administrator types, on a live cluster: vm2 depends on vm1, and each runs on a host of its own.
+@RealHosts
+@Order(RealHosts.LONGEST)
+class EverydayCommandsIT {
+    private static Cluster cluster;
+    private static CommandLine systole;
+
+    @BeforeAll
+    static void start() {
+        cluster = ClusterSetup.textbook("xen1", "xen2").start();
+        cluster.add(
+                guest("vm1").withStopTimeout("180s"),
+                guest("vm2").withStopTimeout("180s"),
+                order("vm1", "vm2"));
+        systole = CommandLine.on(cluster.host("xen1"));
+    }
+
+    @AfterAll
+    static void end() throws Exception {
+        cluster.close();
+    }
+
+    private static void type(String command, int exitCode, String answer) {
+        Command typed = systole.type(command);
+        assertEquals(exitCode, typed.exitCode(), typed::output);
+        assertTrue(typed.output().contains(answer), typed::output);
+    }
+
+    @Test
+    void theFoundingScenarioIsSixCommandsAndNoGuestNotices() {
+        String home1 = cluster.where("vm1");
+        String home2 = cluster.where("vm2");
+        var watch = cluster.watch();
+        type("drain xen2", 0, "xen2 is empty.");
+        cluster.untilEmpty(cluster.host("xen2"));
+        type("status", 0, "In maintenance: xen2 is drained");
+        type("undrain xen2", 0, "xen2 is ready, and runs ");
+        type("drain xen1", 0, "xen1 is empty.");
+        cluster.untilEmpty(cluster.host("xen1"));
+        type("undrain xen1", 0, "xen1 is ready, and runs ");
+        type("status", 0, "Protected: ");
+        assertEquals(List.of(home1, home2), List.of(cluster.where("vm1"), cluster.where("vm2")));
+        assertEquals(List.of(), watch.interruptions());
+        nothingIsLeftBehind();
+    }
+
+    @Test
+    void aHostIsSafeToPowerOffWhenPacemakerHasEndedAndGetsItsGuestBackWhenItIsOn() {
+        Host xen2 = cluster.host("xen2");
+        var watch = cluster.watch();
+        type("drain xen2 --reason maintenance", 0, "While xen2 is off, restart no other host");
+        xen2.run("pkill -TERM -x pacemakerd; while pidof pacemakerd; do sleep 0.2; done");
+        type("drain xen2", 0, "xen2 is safe to power off.");
+        xen2.cutPower();
+        type("undrain xen2 --no-wait", 12, "Switch it on");
+        xen2.boot();
+        type("undrain xen2", 0, "xen2 is ready, and runs ");
+        assertEquals(List.of(), watch.interruptions());
+        nothingIsLeftBehind();
+    }
+
+    @Test
+    void aGuestMigratesOnRequest() {
+        String home = cluster.where("vm1");
+        String other = home.equals("xen1") ? "xen2" : "xen1";
+        var watch = cluster.watch();
+        type("migrate vm1", 0, "vm1 runs on " + other);
+        type("migrate vm1 " + home, 0, "vm1 runs on " + home);
+        assertEquals(List.of(), watch.interruptions());
+        nothingIsLeftBehind();
+    }
+
+    @Test
+    void aGuestStopsStartsAndRestartsOnRequest() {
+        type("stop vm1 --plan", 11, "vm2 stops on ");
+        type("stop vm2 --reason restore", 0, "vm2 is stopped.");
+        assertEquals("", cluster.where("vm2"));
+        type("start vm2", 0, "vm2 runs on ");
+        type("restart vm2", 0, "vm2 runs on ");
+        type("cleanup vm2", 0, "The failures of vm2 are cleared.");
+        cluster.untilIdle();
+        nothingIsLeftBehind();
+    }
+
+    @Test
+    void aPinIsAConstraintThatPacemakersToolsKnow() {
+        String home = cluster.where("vm2");
+        String other = home.equals("xen1") ? "xen2" : "xen1";
+        var watch = cluster.watch();
+        type("pin vm2 " + other + " --until 1h", 0, "vm2 is pinned to " + other);
+        type("status", 0, "vm2 is pinned to " + other);
+        cluster.host("xen1").run("crm_resource --resource vm2 --clear");
+        type("pin vm2 " + home, 0, "vm2 is pinned to " + home);
+        type("unpin vm2", 0, "vm2 may run on any host");
+        assertEquals(List.of(), watch.interruptions());
+        nothingIsLeftBehind();
+    }
+
+    @Test
+    void anEmptyHostIsFencedToProveThatItWorks() {
+        type("fence status", 0, "fence-xen1");
+        type("drain xen2", 0, "xen2 is empty.");
+        type("fence test xen2", 0, "xen2 can be fenced: it took ");
+        type("fence status", 0, " by xen1");
+        type("undrain xen2", 0, "xen2 is ready, and runs ");
+        nothingIsLeftBehind();
+    }
+
+    @Test
+    void aHealthyClusterPassesItsCheckup() {
+        type("doctor", 0, "Protected: ");
+        type("__names vms", 0, "vm1\nvm2");
+    }
+
+    private static void nothingIsLeftBehind() {
+        String configuration = cluster.host("xen1").run("cibadmin --query --scope configuration");
+        assertFalse(configuration.contains("cli-"), configuration);
+        assertFalse(configuration.contains("systole-restart"), configuration);
+        assertFalse(configuration.contains("systole-drain"), configuration);
+        assertFalse(configuration.contains("systole-reason"), configuration);
+    }
+}

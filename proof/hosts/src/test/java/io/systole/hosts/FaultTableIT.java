@@ -1,0 +1,101 @@
+package io.systole.hosts;
+
+import static io.systole.hosts.cluster.Software.GUESTS;
+import static io.systole.hosts.cluster.Software.LIBVIRT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.hosts.cluster.RealHosts;
+import io.systole.hosts.cluster.Scheduler;
+import io.systole.hosts.comparison.Fault;
+import io.systole.hosts.comparison.FaultCluster;
+import io.systole.hosts.comparison.RecoveryDelay;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/// Writes the README's table of faults: `mvn -Dquick -pl proof/hosts -am verify -Dit.test=FaultTableIT -Drewrite`.
+@RealHosts({GUESTS, LIBVIRT})
+@EnabledIfSystemProperty(named = "systole.rewrite", matches = "true")
+class FaultTableIT {
+    private static final String BEGIN = "<!-- FaultTableIT writes from here -->\n";
+    private static final String END = "<!-- to here -->";
+
+    private record Column(Map<Fault, Integer> reboots, RecoveryDelay delay) {}
+
+    @Test
+    void guestsRebootOnlyWhereTheyMustAndHardlyLater() throws Exception {
+        Column stock;
+        Column systole;
+        try (var beside = Executors.newSingleThreadExecutor()) {
+            var other = beside.submit(() -> play(Scheduler.STOCK));
+            systole = play(Scheduler.SYSTOLE);
+            stock = other.get();
+        }
+        Path readme = Path.of(System.getProperty("systole.home"), "README.md");
+        String text = Files.readString(readme);
+        Files.writeString(
+                readme,
+                text.substring(0, text.indexOf(BEGIN))
+                        + BEGIN
+                        + table(stock, systole)
+                        + text.substring(text.indexOf(END)));
+
+        systole.reboots()
+                .forEach((fault, reboots) ->
+                        assertEquals(fault.necessaryReboots(), reboots, fault.toString()));
+        Duration later = systole.delay().untilStop().minus(stock.delay().untilStop());
+        assertTrue(
+                later.compareTo(systole.delay().monitor().plusSeconds(5)) <= 0,
+                "later by " + later);
+    }
+
+    private static Column play(Scheduler scheduler) throws IOException {
+        try (var cluster = new FaultCluster(scheduler, "xen1", "xen2", "xen3")) {
+            var reboots = new EnumMap<Fault, Integer>(Fault.class);
+            for (Fault fault : Fault.values()) {
+                // After a clean-up Pacemaker would leave the former domain running.
+                if (fault != Fault.OTHER_DOMAIN) cluster.reset();
+                reboots.put(fault, cluster.rebootsBy(fault::play));
+                System.out.printf("%s, %s: %d%n", scheduler, fault, reboots.get(fault));
+            }
+            return new Column(reboots, RecoveryDelay.measure(cluster));
+        }
+    }
+
+    private static String table(Column stock, Column systole) {
+        var table =
+                new StringBuilder(
+                        "\n| what happens to `vm1` | guests rebooted: Pacemaker's scheduler | Systole |\n|---|--:|--:|\n");
+        for (Fault fault : Fault.values())
+            table.append(
+                    "| %s | %d | %d |\n"
+                            .formatted(
+                                    fault,
+                                    stock.reboots().get(fault),
+                                    systole.reboots().get(fault)));
+        return table
+                +
+"""
+
+The recovery of the killed guest begins %s after its monitor has failed, instead of %s; the repeated monitor takes %s of that
+(the median of three times).
+
+"""
+                        .formatted(
+                                seconds(systole.delay().untilStop()),
+                                seconds(stock.delay().untilStop()),
+                                seconds(systole.delay().monitor()));
+    }
+
+    private static String seconds(Duration time) {
+        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
+    }
+}
