@@ -6,6 +6,7 @@ import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Operator;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// The daemon that holds the document dies, and the operator's copy finds its way back to it.
@@ -27,13 +28,18 @@ class CibManagerLossIT {
         }
     }
 
-    /// The other daemons end when it is gone. Pacemaker 2.1.5 may then never start it again, if one of them ends at the same
-    /// moment: so they stand still until it is back.
+    /// The other daemons end when it is gone, and are held back here so that they do so one at a time. If one child of `pacemakerd`
+    /// 2.1.5 ends while it restarts another, it may take Corosync for gone, and never restart that child ("Not respawning").
     private static void killCibManager(Host host) {
-        String others = "'pacemaker-(attr|cont|fenc)'";
-        host.run("pkill -STOP %s; sleep 0.3".formatted(others));
-        host.kill("pacemaker-based");
-        host.run("until pidof pacemaker-based; do sleep 0.1; done");
-        host.run("pkill -CONT " + others);
+        List<String> others = List.of("pacemaker-attrd", "pacemaker-fenced", "pacemaker-controld");
+        host.run("kill -STOP $(pidof %s); sleep 0.3".formatted(String.join(" ", others)));
+        signalAndAwaitSuccessor(host, "KILL", "pacemaker-based");
+        others.forEach(daemon -> signalAndAwaitSuccessor(host, "CONT", daemon));
+    }
+
+    private static void signalAndAwaitSuccessor(Host host, String signal, String daemon) {
+        host.run(
+                "old=$(pidof -s %2$s); kill -%1$s $old; until [[ ! -d /proc/$old ]] && pidof %2$s; do sleep 0.1; done"
+                        .formatted(signal, daemon));
     }
 }
