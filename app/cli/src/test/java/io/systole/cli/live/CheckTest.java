@@ -1,5 +1,6 @@
 package io.systole.cli.live;
 
+import io.systole.control.ClusterReply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -247,7 +248,7 @@ class CheckTest extends RehearsedCommands {
         var operated =
                 new OperatedCluster(
                         port, new SimulatedClusterTime(cluster), _ -> Policy.CONTINUITY);
-        assertEquals(Optional.empty(), operated.dismissFailedChecks("domU1"));
+        assertEquals(ClusterReply.ACCEPTED, operated.dismissFailedChecks("domU1"));
         assertEquals(List.of(), FailedCheckNotes.noted(cluster.document()));
     }
 

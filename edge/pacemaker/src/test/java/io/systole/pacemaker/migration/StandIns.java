@@ -1,5 +1,6 @@
 package io.systole.pacemaker.migration;
 
+import java.nio.file.StandardCopyOption;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -15,8 +16,11 @@ record StandIns(Path folder) {
     static final Path SCRIPTS =
             Path.of(System.getProperty("systole.home"), "app/packages/src/main/systole");
 
-    void program(String name, String shell) throws IOException {
-        assertTrue(file(name, "#!/bin/sh\n" + shell).toFile().setExecutable(true));
+    /// Replaces the program in one step, because a script in the background may be reading it.
+void program(String name, String shell) throws IOException {
+        Path next = file(name + ".next", "#!/bin/sh\n" + shell);
+        assertTrue(next.toFile().setExecutable(true));
+        Files.move(next, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
     Path file(String name, String content) throws IOException {
@@ -31,8 +35,10 @@ record StandIns(Path folder) {
         String text =
                 Files.readString(SCRIPTS.resolve(script))
                         .replace("/usr/lib/systole/helper", folder + "/helper");
-        var builder =
-                new ProcessBuilder(shell, file("script", text).toString())
+        Path copy = folder.resolve(script + ".copy");
+        // Written only once: an earlier call may have left it running in the background.
+        if (!Files.exists(copy)) Files.writeString(copy, text);
+        var builder = new ProcessBuilder(shell, copy.toString())
                         .redirectErrorStream(true)
                         .redirectInput(file("input", input + "\n").toFile());
         builder.environment().putAll(environment);
