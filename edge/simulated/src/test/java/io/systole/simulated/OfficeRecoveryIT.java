@@ -39,7 +39,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /// In the office example a host is lost while migrations take ten minutes. No VM is down for more than a minute longer than in an
 /// idle cluster with the same placement, and the same VMs restart.
-class OfficeRecoveryTest {
+class OfficeRecoveryIT {
     private static final List<NodeName> HOSTS =
             Stream.of("kvm1", "kvm2", "kvm3").map(NodeName::new).toList();
     private static final Duration ALLOWANCE = Duration.ofMinutes(1);
@@ -53,7 +53,7 @@ class OfficeRecoveryTest {
 
     private record Loss(Map<String, NodeName> places, List<NodeName> drained, NodeName lost) {}
 
-    OfficeRecoveryTest() throws IOException {
+    OfficeRecoveryIT() throws IOException {
         Path file = Path.of(System.getProperty("systole.home", "../.."), "examples/office/cib.xml");
         office = ((ReadResult.Read) CibReader.read(Files.readString(file), "cib.xml")).cib().root();
         homes = new Run(office).places();
