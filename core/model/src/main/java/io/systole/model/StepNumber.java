@@ -33,7 +33,7 @@ public record StepNumber(int number, Note note) {
         /// @param alarms   how many have come in a row
         /// @param question the number of the question that this monitor asks; 0 after the answer
         /// @param failures the monitor's fail count without the alarm
-        record SecondOpinion(int alarms, int question, int failures) implements Note {
+        record MonitorRetry(int alarms, int question, int failures) implements Note {
 
             /// The meta-attribute of the step that has the code.
             public static final String META = "second_opinion";
@@ -51,9 +51,9 @@ public record StepNumber(int number, Note note) {
                         + question;
             }
 
-            public static SecondOpinion of(int code) {
+            public static MonitorRetry of(int code) {
                 int rest = (code - 1) / (MOST_QUESTIONS + 1);
-                return new SecondOpinion(
+                return new MonitorRetry(
                         rest % (MOST_ALARMS + 1),
                         (code - 1) % (MOST_QUESTIONS + 1),
                         Math.min(rest / (MOST_ALARMS + 1), MANY_FAILURES));
@@ -75,7 +75,7 @@ public record StepNumber(int number, Note note) {
     /// The note in the number of a recurring operation.
     public static Note noteInRecurring(long written) {
         Note note = noteIn(written);
-        if (note instanceof Note.MigrationFailures(int code)) return Note.SecondOpinion.of(code);
+        if (note instanceof Note.MigrationFailures(int code)) return Note.MonitorRetry.of(code);
         return note instanceof Note.ChangeCheck ? note : Note.NONE;
     }
 
@@ -86,7 +86,7 @@ public record StepNumber(int number, Note note) {
             case Note.None _ -> number;
             case Note.RepeatedProbe _ -> number + REPEATED_PROBE;
             case Note.ChangeCheck(int question) -> number + CHANGE_CHECK + NOTE_UNIT * question;
-            case Note.SecondOpinion opinion -> number + NOTE_UNIT * opinion.code();
+            case Note.MonitorRetry opinion -> number + NOTE_UNIT * opinion.code();
             case Note.MigrationFailures(int inARow) ->
                     number + NOTE_UNIT * Math.min(inARow, MAX_FAILURES);
             case Note.ArrivalCheck(int level) ->

@@ -4,7 +4,7 @@ import io.systole.model.LenientParser;
 import io.systole.model.ParameterDigest;
 import io.systole.model.StepNumber;
 import io.systole.model.StepNumber.Note;
-import io.systole.model.StepNumber.Note.SecondOpinion;
+import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import java.util.List;
@@ -110,7 +110,7 @@ public record Step(
     }
 
     public boolean asksAgain() {
-        return secondOpinion().filter(note -> note.question() > 0).isPresent();
+        return monitorRetry().filter(note -> note.question() > 0).isPresent();
     }
 
     /// The step's number with the notes for later plans, which the scheduler has left in its meta-attributes.
@@ -121,7 +121,7 @@ public record Step(
                         .or(() -> number("migration_check").map(Note.ArrivalCheck::new))
                         .or(() -> number("change_check").map(Note.ChangeCheck::new))
                         .or(() -> number("repeated_probe").map(_ -> new Note.RepeatedProbe()))
-                        .or(this::secondOpinion)
+                        .or(this::monitorRetry)
                         .orElse(Note.NONE);
         var number = new StepNumber(id, note);
         return (meta("change_kept").isPresent() ? number.kept() : number).written();
@@ -132,8 +132,7 @@ public record Step(
     }
 
     /// Present in a monitor that is started because of an alarm.
-    public Optional<SecondOpinion> secondOpinion() {
-        return meta(SecondOpinion.META)
-                .map(code -> SecondOpinion.of(LenientParser.atLeast(code, 1)));
+    public Optional<MonitorRetry> monitorRetry() {
+        return meta(MonitorRetry.META).map(code -> MonitorRetry.of(LenientParser.atLeast(code, 1)));
     }
 }

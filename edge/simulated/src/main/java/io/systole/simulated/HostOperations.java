@@ -76,7 +76,7 @@ final class HostOperations {
                                     controller));
             return;
         }
-        hasAskedAgain |= step.secondOpinion().isPresent();
+        hasAskedAgain |= step.monitorRetry().isPresent();
         AgentCall call = AgentCall.of(step);
         if (step.meta("record_pending").map(LenientParser::isTrue).orElse(true))
             write(node, key, step, AgentResult.pending(time.now()));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A migration is ended while it is copying.
-class CancelTest extends RehearsedCommands {
+class CancelTest extends SimulatedCommands {
     @BeforeEach
     void useLibvirt() {
         cluster = started("VirtualDomain");

@@ -1,6 +1,5 @@
 package io.systole.cli.live;
 
-import io.systole.control.ClusterReply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import io.systole.cib.status.FailedCheck;
 import io.systole.cli.Output;
 import io.systole.cli.dev.SimulatedClusterTime;
 import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// domU1 is a database, and domU2 depends on it.
-class CheckTest extends RehearsedCommands {
+class CheckTest extends SimulatedCommands {
     private static final String UNHEALTHY =
             "domU1 is unhealthy: its check has failed after its migration to xen2 (tcp://db:3306: Connection refused)";
 

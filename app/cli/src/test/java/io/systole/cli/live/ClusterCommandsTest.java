@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// The commands for hosts and for the whole cluster.
-class ClusterCommandsTest extends RehearsedCommands {
+class ClusterCommandsTest extends SimulatedCommands {
     // ---- Hosts.
 
     @Test
@@ -46,7 +46,7 @@ class ClusterCommandsTest extends RehearsedCommands {
 
     @Test
     void anOutageNeedsAYes() {
-        cluster = started(RehearsedCommands::withoutLiveMigration);
+        cluster = started(SimulatedCommands::withoutLiveMigration);
         assertEquals(11, type("drain xen2 --plan"));
         assertEquals(11, type("drain xen2"));
         assertTrue(err.contains("To accept the interruption of domU2, add --yes."), err);
@@ -108,7 +108,7 @@ class ClusterCommandsTest extends RehearsedCommands {
 
     @Test
     void aVmMigratesOnceAndNoRuleIsLeftBehind() {
-        cluster = started(RehearsedCommands::withoutHomes);
+        cluster = started(SimulatedCommands::withoutHomes);
         Element before = cluster.document();
         assertEquals(0, type("migrate domU2 xen1"));
         assertEquals(Optional.of(XEN1), host("domU2"));
@@ -118,7 +118,7 @@ class ClusterCommandsTest extends RehearsedCommands {
 
     @Test
     void withoutAHostTheOtherOneIsTaken() {
-        cluster = started(RehearsedCommands::withoutHomes);
+        cluster = started(SimulatedCommands::withoutHomes);
         assertEquals(10, type("migrate domU2 --plan"));
         assertReported("domU2 migrates live from xen2 to xen1");
     }
@@ -132,7 +132,7 @@ class ClusterCommandsTest extends RehearsedCommands {
 
     @Test
     void aVmThatCannotMigrateLiveIsNotTouched() {
-        cluster = started(RehearsedCommands::withoutLiveMigration);
+        cluster = started(SimulatedCommands::withoutLiveMigration);
         assertEquals(12, type("migrate domU2 xen1 --yes"));
         assertTrue(err.contains("domU2 can't migrate live"), err);
         assertEquals(Optional.of(XEN2), host("domU2"));

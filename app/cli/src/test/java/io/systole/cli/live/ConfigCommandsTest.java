@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The past of the configuration: since an hour ago domU2 is pinned to xen2, and since half an hour the cluster ignores its quorum.
-class ConfigCommandsTest extends RehearsedCommands {
+class ConfigCommandsTest extends SimulatedCommands {
     @TempDir private Path directory;
     private String before = "";
 

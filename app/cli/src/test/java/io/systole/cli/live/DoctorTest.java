@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What `systole doctor` finds. Each test breaks one thing.
-class DoctorTest extends RehearsedCommands {
+class DoctorTest extends SimulatedCommands {
     private void isFound(int exitCode, String sentence, String command) {
         assertEquals(exitCode, type("doctor --tool PACEMAKER"), () -> out + err);
         assertReported(sentence);
@@ -58,7 +58,7 @@ class DoctorTest extends RehearsedCommands {
 
     @Test
     void aVmThatMayNotMigrateLiveIsNamedWithTheSetting() {
-        cluster = started(RehearsedCommands::withoutLiveMigration);
+        cluster = started(SimulatedCommands::withoutLiveMigration);
         isFound(
                 10,
                 "domU1 and domU2 may not migrate live",

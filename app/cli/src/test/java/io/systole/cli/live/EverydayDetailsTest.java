@@ -26,7 +26,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// Small things that an administrator meets every day.
-class EverydayDetailsTest extends RehearsedCommands {
+class EverydayDetailsTest extends SimulatedCommands {
     @Test
     void aVmThatIsLeavingCanBeSentBack() {
         cluster.change(

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Fencing on request, and what is known of it.
-class FenceCommandsTest extends RehearsedCommands {
+class FenceCommandsTest extends SimulatedCommands {
     @Test
     void aFencingThatInterruptsNeedsAYes() {
         assertEquals(11, type("fence xen2 --plan"));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What the history says of a bad night in the office, from the journal and from a server alike.
-class HistoryOfTroubleTest extends RehearsedCommands {
+class HistoryOfTroubleTest extends SimulatedCommands {
     @TempDir private Path directory;
     private final List<JournalEntry> entries = new ArrayList<>();
     private int failingMigrations;

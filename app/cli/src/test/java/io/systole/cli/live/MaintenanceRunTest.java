@@ -43,7 +43,7 @@ class MaintenanceRunTest extends TextbookCommands {
     @Test
     void aRunPausesBeforeAnInterruptionThatWasNotInItsPlan() {
         expect("maintenance run kvm3 --no-wait", 0);
-        change(RehearsedCommands::withoutLiveMigration);
+        change(SimulatedCommands::withoutLiveMigration);
         // Any command that waits takes the steps that are due.
         type("start web");
         assertFalse(Drain.isOn(cluster.document(), KVM3));

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 ///
 /// The journal of 387ac9e7 is from a real host: db and web start, db is pinned to xen1, and xen2 is drained of web. That of eb5dd783 has
 /// the same updates in its own writing, with Pacemaker's patches, and then documents from the simulated cluster.
-class PromisedRecordsTest extends RehearsedCommands {
+class PromisedRecordsTest extends SimulatedCommands {
     private static final Instant AFTERWARDS = Instant.parse("2027-01-01T00:00:00Z");
 
     private static final Instant AT = Instant.ofEpochSecond(1798171200);
@@ -135,7 +135,7 @@ class PromisedRecordsTest extends RehearsedCommands {
     void stepNumbersKeepTheirNotes() {
         assertEquals(Note.NONE, StepNumber.noteIn(499_999));
         assertEquals(new Note.MigrationFailures(3), StepNumber.noteIn(3_000_007));
-        assertEquals(new Note.SecondOpinion(2, 3, 5), StepNumber.noteInRecurring(224_000_007));
+        assertEquals(new Note.MonitorRetry(2, 3, 5), StepNumber.noteInRecurring(224_000_007));
         assertEquals(new Note.ArrivalCheck(20), StepNumber.noteIn(1_020_000_007));
         assertEquals(new Note.ChangeCheck(2), StepNumber.noteIn(2_102_000_007));
         assertEquals(new Note.RepeatedProbe(), StepNumber.noteIn(2_120_000_007));

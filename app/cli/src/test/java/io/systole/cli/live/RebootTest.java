@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// `maintenance run --reboot`, and a host that reboots without a drain.
-class RebootTest extends RehearsedCommands {
+class RebootTest extends SimulatedCommands {
     @Test
     void eachHostIsRefilledOnlyAfterANewBoot() {
         var refilledAt = new ArrayList<String>();

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// The commands for a single VM.
-class ResourceCommandsTest extends RehearsedCommands {
+class ResourceCommandsTest extends SimulatedCommands {
     // ---- Stop and start.
 
     @Test

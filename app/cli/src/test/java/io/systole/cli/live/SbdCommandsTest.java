@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the commands say about a cluster with SBD. Two hosts have `two_node`.
-class SbdCommandsTest extends RehearsedCommands {
+class SbdCommandsTest extends SimulatedCommands {
     private void start(UnaryOperator<Element> change) {
         cluster =
                 started(document ->

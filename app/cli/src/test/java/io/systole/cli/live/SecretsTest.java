@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The password of the fence devices was changed from `hunter-old` to `hunter-new`, and then a VM was moved.
-class SecretsTest extends RehearsedCommands {
+class SecretsTest extends SimulatedCommands {
     @TempDir private Path directory;
     private final HttpClient client = HttpClient.newHttpClient();
     private ApiServer server;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 
 /// Types commands at a rehearsed cluster of three hosts: web runs on kvm1, db and the group front on kvm2, mail on kvm3. Each host
 /// has a fence device that is banned from it, and db needs the cloned storage.
-abstract class TextbookCommands extends RehearsedCommands {
+abstract class TextbookCommands extends SimulatedCommands {
     static final NodeName KVM1 = new NodeName("kvm1");
     static final NodeName KVM2 = new NodeName("kvm2");
     static final NodeName KVM3 = new NodeName("kvm3");
@@ -35,7 +35,7 @@ abstract class TextbookCommands extends RehearsedCommands {
         }
         cluster.powerOn();
         pass(300);
-        change(RehearsedCommands::withoutHomes);
+        change(SimulatedCommands::withoutHomes);
     }
 
     void pass(int seconds) {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What can't be asked is shown as unknown, never as fine.
-class UnknownReportsTest extends RehearsedCommands {
+class UnknownReportsTest extends SimulatedCommands {
     /// By the name of the method.
     private final Map<String, Supplier<Object>> answers = new HashMap<>();
 

@@ -1,7 +1,7 @@
 package io.systole.control.diagnosis;
 
 import io.systole.control.status.NextStep;
-import io.systole.model.StepNumber.Note.SecondOpinion;
+import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.scheduler.observe.UnconfirmedFailureState;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,7 @@ final class FalseAlarmDiagnostic {
                                 alarm.node());
         String why =
                 "After %d within minutes of each other, the next one restarts it. Look for the cause, such as a timeout that is too short for a busy host."
-                        .formatted(SecondOpinion.MOST_ALARMS);
+                        .formatted(MonitorRetry.MOST_ALARMS);
         NextStep command = NextStep.Known.HISTORY.with(alarm.resource());
         return isFrequent
                 ? Finding.warning(what, why, command)

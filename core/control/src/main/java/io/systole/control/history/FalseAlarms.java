@@ -3,7 +3,7 @@ package io.systole.control.history;
 import io.systole.cib.document.Element;
 import io.systole.cib.secret.Secrets;
 import io.systole.model.NodeName;
-import io.systole.model.StepNumber.Note.SecondOpinion;
+import io.systole.model.StepNumber.Note.MonitorRetry;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +31,6 @@ final class FalseAlarms {
     }
 
     private static boolean endsAlarm(PastOperation monitor) {
-        return monitor.entry().note() instanceof SecondOpinion note && note.question() == 0;
+        return monitor.entry().note() instanceof MonitorRetry note && note.question() == 0;
     }
 }

@@ -38,8 +38,8 @@ record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
         return watches(entry) && (hasFailed(entry) || noteOf(entry).isPresent());
     }
 
-    static Optional<Note.SecondOpinion> noteOf(HistoryEntry entry) {
-        return entry.note() instanceof Note.SecondOpinion note
+    static Optional<Note.MonitorRetry> noteOf(HistoryEntry entry) {
+        return entry.note() instanceof Note.MonitorRetry note
                 ? Optional.of(note)
                 : Optional.empty();
     }

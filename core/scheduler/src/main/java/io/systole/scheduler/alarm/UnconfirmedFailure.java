@@ -44,7 +44,7 @@ public record UnconfirmedFailure(
 
     /// @param failCount the name of the node attribute in which Pacemaker counts its failures
     public record Monitor(
-            Interval interval, int expectedExitCode, String failCount, Note.SecondOpinion note) {}
+            Interval interval, int expectedExitCode, String failCount, Note.MonitorRetry note) {}
 
     public UnconfirmedFailure {
         failures = List.copyOf(failures);
@@ -59,7 +59,7 @@ public record UnconfirmedFailure(
     public SortedMap<String, Integer> realFailCounts() {
         var counts = new TreeMap<String, Integer>();
         for (Monitor monitor : monitors)
-            if (monitor.note().failures() < Note.SecondOpinion.MANY_FAILURES)
+            if (monitor.note().failures() < Note.MonitorRetry.MANY_FAILURES)
                 counts.put(monitor.failCount(), monitor.note().failures());
         return counts;
     }

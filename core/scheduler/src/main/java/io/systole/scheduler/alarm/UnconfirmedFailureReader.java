@@ -8,7 +8,7 @@ import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.Role;
-import io.systole.model.StepNumber.Note.SecondOpinion;
+import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
 import io.systole.scheduler.alarm.UnconfirmedFailure.Stage;
 import io.systole.scheduler.inventory.InventoryBuilder;
@@ -30,7 +30,7 @@ import java.util.Optional;
 public final class UnconfirmedFailureReader {
 
     private static final int RETRIES_OF_A_VM = 3;
-    private static final SecondOpinion NO_NOTE = new SecondOpinion(0, 0, 0);
+    private static final MonitorRetry NO_NOTE = new MonitorRetry(0, 0, 0);
 
     private final InventoryBuilder inventory;
     private final Primitive resource;
@@ -89,7 +89,7 @@ public final class UnconfirmedFailureReader {
                 resource.isVm() && !resource.agent().type().equals("Dummy") ? RETRIES_OF_A_VM : 0;
         long wanted =
                 LenientParser.integer(resource.meta("monitor-retries").orElse("")).orElse(usual);
-        return Math.clamp(wanted, 0, SecondOpinion.MOST_QUESTIONS);
+        return Math.clamp(wanted, 0, MonitorRetry.MOST_QUESTIONS);
     }
 
     private boolean watchesPresentRole(OperationDefinition operation) {
@@ -138,11 +138,11 @@ public final class UnconfirmedFailureReader {
     }
 
     private Optional<UnconfirmedFailure> unanswered(HistoryEntry failure) {
-        SecondOpinion note = MonitorHistory.noteOf(failure).orElse(NO_NOTE);
+        MonitorRetry note = MonitorHistory.noteOf(failure).orElse(NO_NOTE);
         boolean isNew = note.question() == 0;
         boolean asks =
                 isNew
-                        ? note.alarms() < SecondOpinion.MOST_ALARMS
+                        ? note.alarms() < MonitorRetry.MOST_ALARMS
                         : failure.status() == ExecutionStatus.TIMED_OUT.code()
                                 && note.question() < retries(resource);
         if (!asks || mustStopAtOnce()) return Optional.empty();
@@ -155,11 +155,11 @@ public final class UnconfirmedFailureReader {
 
     private Optional<UnconfirmedFailure> answered() {
         HistoryEntry last = history.results().getLast();
-        List<SecondOpinion> notes = monitors.stream().flatMap(it -> noteOf(it).stream()).toList();
+        List<MonitorRetry> notes = monitors.stream().flatMap(it -> noteOf(it).stream()).toList();
         // Without a note the monitors have recovered before they could be asked.
         if (notes.isEmpty())
             return history.lastFailure().flatMap(_ -> alarm(Stage.REFUTED, last, 1, 0));
-        int alarms = notes.stream().mapToInt(SecondOpinion::alarms).max().orElseThrow();
+        int alarms = notes.stream().mapToInt(MonitorRetry::alarms).max().orElseThrow();
         if (notes.stream().anyMatch(it -> it.question() > 0))
             return alarm(Stage.REFUTED, last, alarms, 0);
         if (alarms == 0) return alarm(Stage.PAST, last, 0, 0);
@@ -183,7 +183,7 @@ public final class UnconfirmedFailureReader {
                                         it,
                                         expectedExitCode,
                                         attribute("fail-count", it),
-                                        new SecondOpinion(
+                                        new MonitorRetry(
                                                 alarms, question, realFailures(it, isCounted))))
                         .toList();
         return Optional.of(
@@ -195,8 +195,7 @@ public final class UnconfirmedFailureReader {
     private int realFailures(Interval monitor, boolean isAlarmCounted) {
         long count = number(attribute("fail-count", monitor));
         if (isAlarmCounted && hasRaisedAlarm(monitor)) count--;
-        int noted =
-                noteOf(monitor).map(SecondOpinion::failures).orElse(SecondOpinion.MANY_FAILURES);
+        int noted = noteOf(monitor).map(MonitorRetry::failures).orElse(MonitorRetry.MANY_FAILURES);
         return Math.clamp(count, 0, noted);
     }
 
@@ -213,7 +212,7 @@ public final class UnconfirmedFailureReader {
                                                 && history.failures().contains(it)));
     }
 
-    private Optional<SecondOpinion> noteOf(Interval monitor) {
+    private Optional<MonitorRetry> noteOf(Interval monitor) {
         return history.lastOf(monitor).flatMap(MonitorHistory::noteOf);
     }
 

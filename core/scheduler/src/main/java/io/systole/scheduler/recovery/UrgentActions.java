@@ -1,6 +1,6 @@
 package io.systole.scheduler.recovery;
 
-import io.systole.model.StepNumber.Note.SecondOpinion;
+import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -76,8 +76,8 @@ public final class UrgentActions {
     private Optional<UrgentWork> question(PlannedAction monitor) {
         Primitive resource = monitor.primitive().orElse(null);
         if (resource == null || resource.isFenceDevice()) return Optional.empty();
-        String code = monitor.meta().get(SecondOpinion.META);
-        if (code != null && SecondOpinion.of(Integer.parseInt(code)).question() > 0)
+        String code = monitor.meta().get(MonitorRetry.META);
+        if (code != null && MonitorRetry.of(Integer.parseInt(code)).question() > 0)
             return Optional.of(new UrgentWork.RepeatedMonitor(resource.baseId()));
         return monitor.intervalMillis() == 0
                         && situation.of(resource).migration() instanceof MigrationState.Uncertain it

@@ -1,6 +1,6 @@
 package io.systole.scheduler.recurring;
 
-import io.systole.model.StepNumber.Note.SecondOpinion;
+import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.plan.Action;
@@ -43,7 +43,7 @@ public final class MonitorRetries {
         for (UnconfirmedFailure.Monitor wanted : alarm.monitors()) {
             Action monitor =
                     draft.another(alarm.resource(), Task.MONITOR, wanted.interval(), alarm.node());
-            monitor.setMeta(SecondOpinion.META, Integer.toString(wanted.note().code()));
+            monitor.setMeta(MonitorRetry.META, Integer.toString(wanted.note().code()));
             monitor.setMeta("op_target_rc", Integer.toString(wanted.expectedExitCode()));
             // While the failure is in the history, only a later success refutes it.
             boolean isOver =

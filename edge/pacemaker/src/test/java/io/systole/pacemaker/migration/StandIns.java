@@ -1,12 +1,12 @@
 package io.systole.pacemaker.migration;
 
-import java.nio.file.StandardCopyOption;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ record StandIns(Path folder) {
             Path.of(System.getProperty("systole.home"), "app/packages/src/main/systole");
 
     /// Replaces the program in one step, because a script in the background may be reading it.
-void program(String name, String shell) throws IOException {
+    void program(String name, String shell) throws IOException {
         Path next = file(name + ".next", "#!/bin/sh\n" + shell);
         assertTrue(next.toFile().setExecutable(true));
         Files.move(next, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
@@ -38,7 +38,8 @@ void program(String name, String shell) throws IOException {
         Path copy = folder.resolve(script + ".copy");
         // Written only once: an earlier call may have left it running in the background.
         if (!Files.exists(copy)) Files.writeString(copy, text);
-        var builder = new ProcessBuilder(shell, copy.toString())
+        var builder =
+                new ProcessBuilder(shell, copy.toString())
                         .redirectErrorStream(true)
                         .redirectInput(file("input", input + "\n").toFile());
         builder.environment().putAll(environment);

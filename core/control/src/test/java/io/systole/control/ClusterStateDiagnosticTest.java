@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What `audit` and `doctor` say first about fencing.
-class DangersTest {
+class ClusterStateDiagnosticTest {
     private static String document(String options, String resources) {
         return """
         <cib validate-with="pacemaker-3.9" have-quorum="1">

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /// From the answers of the root helpers to the plan for a drain of kvm1, where the VM `web` and the database `db` run.
 @EnabledOnOs(OS.LINUX)
-class CheckRunnerTest {
+class PrecheckRunnerTest {
     private static final Request DRAIN = Request.drain(new NodeName("kvm1"));
     private static final RootHelper WELL = answering("defines 1 www", "reachable kvm2");
     private static final String DIFFERS =

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class SimulatedDocumentTest {
+class SimulatedCibTest {
     private static final Element ROOT = Element.of("cib");
 
     private static String write(SimulatedCib document) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each test plays one migration, with a limit of one second.
-class SteeringTest {
+class ConvergenceControllerTest {
     private static final long RATE = 100_000_000;
 
     private ConvergenceController steering = new ConvergenceController(Duration.ofSeconds(1));

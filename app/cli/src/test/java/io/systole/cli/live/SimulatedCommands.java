@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 
 /// Types commands at a rehearsed cluster: domU1 runs on xen1, domU2 on xen2 and depends on domU1.
-abstract class RehearsedCommands {
+abstract class SimulatedCommands {
     static final NodeName XEN1 = new NodeName("xen1");
     static final NodeName XEN2 = new NodeName("xen2");
 
@@ -134,7 +134,7 @@ abstract class RehearsedCommands {
                         ? element.with("value", "false")
                         : element;
         return changed.withChildren(
-                changed.children().stream().map(RehearsedCommands::withoutLiveMigration).toList());
+                changed.children().stream().map(SimulatedCommands::withoutLiveMigration).toList());
     }
 
     /// For domU1. The status is dropped, because the change would restart it.

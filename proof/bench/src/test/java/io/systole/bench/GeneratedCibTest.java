@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-class ClusterDocumentTest {
+class GeneratedCibTest {
     @Test
     void theSameShapeGivesTheSameDocument() {
         var shape = new ClusterShape(4, 30, 7, History.PROBED);
@@ -61,7 +61,7 @@ class ClusterDocumentTest {
         var report = play(new ClusterShape(4, 30, 1, History.NONE));
         assertFalse(report.isInvalid());
         var steps = report.schedule().orElseThrow().graph().steps();
-        assertTrue(steps.stream().anyMatch(ClusterDocumentTest::isProbe));
+        assertTrue(steps.stream().anyMatch(GeneratedCibTest::isProbe));
         assertTrue(nodesOf(steps, Task.START).containsAll(Set.of("xen1", "xen2", "xen3")));
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `db` runs on n2, and `web`, which depends on it, on n3. The DC is n1.
-class SecondOpinionTest {
+class MonitorRetryTest {
 
     private static final NodeName HOME = new NodeName("n2");
     private static final String MONITOR =

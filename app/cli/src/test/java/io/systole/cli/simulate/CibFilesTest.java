@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Files as people bring them.
-class DocumentsTest {
+class CibFilesTest {
     @TempDir Path directory;
     private final StringWriter notes = new StringWriter();
 

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class LatestDocumentTest {
+class LatestCibTest {
     private static final Duration USUAL = Duration.ofMillis(10);
     private static final Duration LONG = Duration.ofMinutes(1);
     private final String service =

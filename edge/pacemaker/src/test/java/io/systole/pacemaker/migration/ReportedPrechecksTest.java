@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// xen2 has reported that the disk of `web` is missing there.
-class ReportedChecksTest {
+class ReportedPrechecksTest {
     private static final Instant REPORTED = Instant.parse("2026-01-05T08:00:00Z");
     private static final PrecheckResult MISSING =
             new PrecheckResult.Lacks("web", MigrationProblem.Kind.FILE_MISSING, "/srv/my web.img");

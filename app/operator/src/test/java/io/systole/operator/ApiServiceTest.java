@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ServiceTest {
+class ApiServiceTest {
     @TempDir private Path directory;
 
     private final LinkedBlockingQueue<String> log = new LinkedBlockingQueue<>();

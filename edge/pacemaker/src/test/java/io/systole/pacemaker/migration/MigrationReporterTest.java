@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `web` leaves xen1. Its libvirt, which a template names, calls it `www`.
-class DepartureReportTest {
+class MigrationReporterTest {
     private static final NodeName XEN1 = new NodeName("xen1");
     private static final Instant BEGAN = Instant.parse("2026-01-05T08:00:00Z");
     private static final String FIRST_PASS =
@@ -274,7 +274,7 @@ class DepartureReportTest {
         return element.is("lrm_rsc_op")
                 ? element.with("crm-debug-origin", HistoryEntry.REWRITTEN)
                 : element.withChildren(
-                        element.children().stream().map(DepartureReportTest::rewritten).toList());
+                        element.children().stream().map(MigrationReporterTest::rewritten).toList());
     }
 
     private String reportAfter(String log) throws IOException {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// The disk of domU1 is missing on xen2.
-class PreflightTest extends RehearsedCommands {
+class PrecheckTest extends SimulatedCommands {
     private static final String FINDING =
             "domU1 can't migrate to xen2: its disk /srv/vms/domU1.img is missing there.";
     private static final String ERROR = "Cannot access storage file '/srv/vms/domU1.img'";

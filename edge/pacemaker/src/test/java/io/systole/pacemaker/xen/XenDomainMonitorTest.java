@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The resource `web`, which Xen calls `www`, has failed to migrate from xen1 to xen2. Nothing pending is recorded.
-class DomainWatchTest {
+class XenDomainMonitorTest {
     private static final String DOCUMENT =
             """
             <cib have-quorum='1'><configuration><crm_config/>
