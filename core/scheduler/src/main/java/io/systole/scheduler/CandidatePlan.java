@@ -12,7 +12,7 @@ import io.systole.scheduler.verification.PlanVerifier;
 import java.util.LinkedHashSet;
 import org.jspecify.annotations.Nullable;
 
-/// The plan of one round.
+/// The plan that one scheduling round has produced, with the cost by which [ReplanningLoop] compares it to others.
 final class CandidatePlan {
     private final ImpactAnalysis analysis;
     private @Nullable ImpactAnalysis possible;
@@ -23,7 +23,7 @@ final class CandidatePlan {
         this.analysis = analysis;
     }
 
-    /// With all actions that were chosen.
+    /// Returns the analysis of the plan with all actions that were chosen.
     ImpactAnalysis analysis() {
         return analysis;
     }
@@ -32,7 +32,7 @@ final class CandidatePlan {
         return analysis.assignment().holds();
     }
 
-    /// Without the actions that could never begin, or must not yet: even with holds, some may remain.
+    /// Returns the analysis without the actions that could never begin, or must not yet. Holds don't prevent all of these.
     ImpactAnalysis possible() {
         if (possible == null) possible = withoutStuckActions();
         return possible;
@@ -41,14 +41,14 @@ final class CandidatePlan {
     private ImpactAnalysis withoutStuckActions() {
         var situation = analysis.situation();
         if (!situation.inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;
-        var left = new LinkedHashSet<>(analysis.stuckActions());
-        left.addAll(
+        var omitted = new LinkedHashSet<>(analysis.stuckActions());
+        omitted.addAll(
                 PostponedRecoveries.of(
                         situation,
                         analysis.constraints().all(),
                         analysis.plan(),
                         analysis::isRedefined));
-        return left.isEmpty() ? analysis : analysis.without(left);
+        return omitted.isEmpty() ? analysis : analysis.without(omitted);
     }
 
     UrgentActions urgent() {
@@ -64,7 +64,7 @@ final class CandidatePlan {
     private PlanFaults faults() {
         var situation = analysis.situation();
         var graph = GraphWriter.write(possible().plan(), situation, analysis.assignment());
-        var breaches = PlanVerifier.breaches(situation, analysis.constraints().all(), graph);
-        return PlanFaults.of(possible(), breaches.size(), analysis.stuckActions().size());
+        var violations = PlanVerifier.breaches(situation, analysis.constraints().all(), graph);
+        return PlanFaults.of(possible(), violations.size(), analysis.stuckActions().size());
     }
 }

@@ -10,14 +10,15 @@ import io.systole.transition.TransitionGraph;
 import java.time.Instant;
 import java.util.List;
 
-/// Schedules for a live cluster, whose transitions Pacemaker's own controller runs.
+/// Schedules for a live cluster: under `continuity` it verifies the plan, and it returns the graph in the form that Pacemaker's
+/// controller executes. The scheduler daemon calls it for each request.
 public final class LiveScheduler {
     private LiveScheduler() {}
 
-    /// @param schedule  what is to be done, and why
+    /// @param schedule  the plan with its reasons
     /// @param graph     its graph in the form that the controller needs
-    /// @param prevented harm for which the plan check has left steps out of the graph
-    /// @param accepted  harm that remains in it, because a recovery needs those steps
+    /// @param prevented violations because of which plan verification has left steps out of the graph
+    /// @param accepted  violations that remain in the graph, because a recovery needs those steps
     public record Decision(
             Schedule schedule,
             TransitionGraph graph,
@@ -29,21 +30,21 @@ public final class LiveScheduler {
     public static Decision decide(
             Cib cib, Instant now, Policy policy, int transition, String featureSet) {
         Schedule schedule = Scheduler.scheduleLive(cib, now, policy);
-        VerifiedGraph checked =
+        VerifiedGraph verified =
                 policy.has(Behavior.CHECK_PLAN)
                         ? schedule.checkedGraph()
                         : new VerifiedGraph(schedule.graph(), List.of(), List.of());
         TransitionGraph graph =
                 policy.has(Behavior.CHECK_PLAN)
                         ? ControllerGraph.withFencingFirst(
-                                schedule.graph().hasWork() ? checked.graph() : cleanUp(schedule),
+                                schedule.graph().hasWork() ? verified.graph() : cleanUp(schedule),
                                 now)
-                        : checked.graph();
+                        : verified.graph();
         return new Decision(
                 schedule,
                 ControllerGraph.of(graph, transition, featureSet),
-                checked.prevented(),
-                checked.accepted());
+                verified.prevented(),
+                verified.accepted());
     }
 
     private static TransitionGraph cleanUp(Schedule schedule) {

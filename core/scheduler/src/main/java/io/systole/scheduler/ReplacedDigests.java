@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// How the digests of recorded operations change when values of parameters are replaced.
+/// Computes how the parameter digests in a CIB change when parameter values are replaced. `CibMasking` needs this when it masks
+/// secrets.
 public final class ReplacedDigests {
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{32}");
 
     private ReplacedDigests() {}
 
-    /// For each digest that fits the first document, the one that fits the second.
+    /// Maps each digest that matches the original CIB to the digest that matches the replaced one.
     public static Map<String, String> between(Cib original, Cib replaced, Instant now) {
         var others = expected(replaced, now);
         var digests = new LinkedHashMap<String, String>();

@@ -20,16 +20,18 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Plans repeatedly under `continuity`, and takes the candidate with the lowest [PlanCost]; of equals the first.
+/// Plans repeatedly under the policy `continuity` to avoid outages, and picks the candidate plan with the lowest [PlanCost]. On a
+/// tie the first one wins.
 ///
-/// A candidate begins with some pins. Each round adds holds for the resources that the last plan would interrupt without consent,
-/// until there are no more, or up to [#MAX_ROUNDS]. Holds include what follows from them, so it usually takes few.
+/// A candidate begins with some pins, that is, initial [Holds]. Each round adds holds for the resources that the last plan would
+/// interrupt without consent, until there are no more, or up to [#MAX_ROUNDS]. Holds include what follows from them, so it
+/// usually takes few.
 ///
-/// The first candidate begins with the standing holds. While the best one has a loss that may be avoidable, others follow: in which no
-/// service loses its room; in which VMs migrate to make room; with the moves that were skipped as mere preferences; those of
-/// [PacemakerPlacement]; and one that gives no room to what can't start.
+/// The first candidate begins with the standing holds. While the best one has a loss that may be avoidable, others follow: in
+/// which no service loses its room; in which VMs migrate to make room; with the moves that were skipped as mere preferences;
+/// those of [PacemakerPlacement]; and one that gives no room to what can't start.
 ///
-/// At last the best plan is changed where that costs no more: by [TargetRotation] and by [PostponedMigrations].
+/// Finally the best plan is changed where that costs no more: by [TargetRotation] and by [PostponedMigrations].
 final class ReplanningLoop {
     static final int MAX_ROUNDS = 12;
     private static final int MAX_SINGLE_MOVES = 16;
@@ -39,7 +41,7 @@ final class ReplanningLoop {
     private final Function<Holds, CandidatePlan> planning;
     private final Supplier<Assignment> pacemakersPlacement;
 
-    /// @param isCutShort the last round still found something to hold
+    /// @param isCutShort the limit of rounds was reached while the last round still found something to hold
     record Result(CandidatePlan plan, boolean isCutShort) {
         Result orCheaper(Result other) {
             return other.plan.cost().isLowerThan(plan.cost()) ? other : this;
@@ -77,7 +79,8 @@ final class ReplanningLoop {
         return orCheaper(best, room::withUnusedRoomFreed);
     }
 
-    /// Each round leads to targets that have waited longer, so it ends.
+    /// Gives each target of a failing migration its turn. The recursion ends because each round picks targets that have waited
+    /// longer.
     private Result withTargetsInTurn(Result best) {
         List<Holds.Ban> bans = TargetRotation.bans(best.plan().possible());
         while (!bans.isEmpty()) {
@@ -93,7 +96,7 @@ final class ReplanningLoop {
         return best;
     }
 
-    /// A plan without the voluntary migrations, if that brings a VM back, or loses nothing and speeds up urgent work.
+    /// Returns a plan without the voluntary migrations, if that brings a VM back, or loses nothing and speeds up urgent work.
     private Result withRecoveriesFirst(Result best, Holds standing) {
         CandidatePlan plan = best.plan();
         if (plan.possible().migrating().isEmpty()) return best;
@@ -155,7 +158,7 @@ final class ReplanningLoop {
         return settle(planning.apply(pins));
     }
 
-    /// Holds that would keep a host from shutting down are released, and the rounds continue.
+    /// Runs the rounds, releases the holds that would keep a host from shutting down, and continues the rounds.
     private Result settle(CandidatePlan first) {
         Result held = rounds(first);
         return holdPlanner.releaseForShutdown(held.plan().analysis()).stream()
@@ -166,7 +169,8 @@ final class ReplanningLoop {
                 .orElse(held);
     }
 
-    /// The last plan. If some of its actions could never begin, an earlier one may cost less.
+    /// Adds holds until there are no more, and returns the last plan. If some of its actions could never begin, an earlier plan
+    /// that costs less is returned instead.
     private Result rounds(CandidatePlan first) {
         var plans = new ArrayList<>(List.of(first));
         Holds more = holdPlanner.extendHolds(first.analysis());

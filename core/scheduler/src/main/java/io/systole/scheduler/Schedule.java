@@ -36,9 +36,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A plan as a transition graph, with its reasons and its impact.
+/// The result of a [Scheduler] run: the plan as a transition graph, with its reasons and its impact on running services.
 public final class Schedule {
-    /// What a plan is made from.
+    /// The inputs from which a plan is made.
     ///
     /// @param isLive whether secrets are known to be unmasked
     public record Input(Cib cib, Instant now, Policy policy, boolean isLive) {
@@ -65,7 +65,7 @@ public final class Schedule {
     private @Nullable TransitionGraph graph;
     private @Nullable AwaitedServices services;
 
-    /// @param plan that of the candidate, with the optional orders
+    /// @param plan the candidate's plan, with the optional orders added
     Schedule(
             Input input,
             CandidatePlan candidate,
@@ -84,7 +84,8 @@ public final class Schedule {
         this.explanation = explanation;
     }
 
-    /// With all that waits for them. They come in the next transition, so the explanation still has them.
+    /// Returns the starts that are postponed to the next transition, and all actions that wait for them. The explanation still
+    /// includes them.
     private Set<PlannedAction> postponedBoots() {
         ActionPlan whole = analysis.plan();
         var starts =
@@ -99,18 +100,19 @@ public final class Schedule {
         return boots.isEmpty() ? Set.of() : new PlanPaths(whole).from(boots);
     }
 
-    /// The steps and their order. Written on first use, because some callers only want to know what would change.
+    /// Returns the transition graph. It is built on first use, because some callers only want to know what would change.
     public TransitionGraph graph() {
         if (graph == null) graph = GraphWriter.write(plan, situation, assignment());
         return graph;
     }
 
-    /// The harm that the graph may do. Under `continuity` there is none, unless the planner has a fault.
+    /// Returns the violations that plan verification finds in the graph. Under `continuity` there are none, unless the planner
+    /// has a bug.
     public List<PlanViolation> breaches() {
         return PlanVerifier.breaches(situation, constraints, graph());
     }
 
-    /// Present if planning has ended at its limit of rounds, with interruptions or unready targets still unresolved.
+    /// Returns a warning if planning has ended at its limit of rounds, with interruptions or unready targets still unresolved.
     public Optional<String> warning() {
         return isCutShort
                 ? Optional.of(
@@ -119,15 +121,15 @@ public final class Schedule {
                 : Optional.empty();
     }
 
-    /// The graph without the steps that wait for a service, and without those that may do harm.
+    /// Returns the graph without the steps that wait for a service, and without those that may do harm.
     VerifiedGraph checkedGraph() {
         Set<PlannedAction> waiting = services().actions();
         var due =
                 waiting.isEmpty()
                         ? graph()
                         : GraphWriter.write(plan.without(waiting), situation, assignment());
-        var checked = VerifiedGraph.of(situation, constraints, due);
-        if (checked.prevented().isEmpty()) return checked;
+        var verified = VerifiedGraph.of(situation, constraints, due);
+        if (verified.prevented().isEmpty()) return verified;
         // An optional order must not take a step out together with the one that it waits for.
         var plain =
                 GraphWriter.write(
@@ -148,7 +150,7 @@ public final class Schedule {
                 .anyMatch(it -> situation.of(it).health().serviceWait().isPresent());
     }
 
-    /// The resources whose start or migration waits for the service in a VM that has been started, each with that wait.
+    /// Returns the resources whose start or migration waits for the service in a VM that has been started, each with that wait.
     public Map<String, ServiceWait> serviceWaits() {
         return services().waits();
     }
@@ -156,7 +158,7 @@ public final class Schedule {
     /// @param followsMigration the plan has it wait for a migration
     public record DueWork(UrgentWork work, boolean followsMigration) {}
 
-    /// The urgent work that does not wait for a service.
+    /// Returns the urgent work that does not wait for a service.
     public List<DueWork> urgentWork() {
         var works = candidate.urgent().works();
         if (works.isEmpty()) return List.of();
@@ -168,17 +170,17 @@ public final class Schedule {
                 .toList();
     }
 
-    /// The graph as a diagram, with the actions that were left out of it.
+    /// Returns the graph as a diagram, with the actions that were left out of it.
     public GraphDiagram picture() {
         return GraphDiagramWriter.draw(plan, graph(), situation, analysis.assignment());
     }
 
-    /// The status it starts from, the changes in words, scores and reasons.
+    /// Returns the explanation: the initial status, the changes in words, scores and reasons.
     public Explanation explanation() {
         return explanation;
     }
 
-    /// When the scheduler will try something again by itself, for example a migration that has failed.
+    /// Returns when the scheduler will try something again by itself, for example a migration that has failed.
     public Optional<Instant> nextRetry() {
         return situation.nextRetry();
     }
@@ -195,15 +197,15 @@ public final class Schedule {
         return input;
     }
 
-    /// With causes, and without advice.
+    /// Returns the plan's impact on running services, with causes but without advice.
     public ImpactReport impact() {
         return explanation.impact();
     }
 
-    /// A move that only a preference speaks for, and that would interrupt a service.
+    /// A move that was skipped because it would interrupt a service for a mere preference.
     ///
     /// @param resource the primitive that stays
-    /// @param movable  that, or its group
+    /// @param movable  that primitive, or its group
     /// @param isLive   whether all of `movable` can migrate
     public record Skipped(
             String resource, String movable, boolean isLive, NodeName target, String spared) {}
@@ -222,7 +224,7 @@ public final class Schedule {
                 .toList();
     }
 
-    /// What is held where it runs, with only the first reason: no causes are searched for.
+    /// Returns the resources that are held where they run. Each has only its first reason, because no causes are searched for.
     public List<HeldResource> stays() {
         return analysis.stays(Hold::because);
     }

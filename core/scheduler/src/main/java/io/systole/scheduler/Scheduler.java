@@ -53,7 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Makes a transition graph from a document and a time.
+/// The entry point of the scheduler: computes a transition graph from a CIB and a time, by calling all stages in their order.
 ///
 /// `docs/development/algorithm.md` follows this file from top to bottom, with an example.
 public final class Scheduler {
@@ -63,22 +63,22 @@ public final class Scheduler {
     private final Drift drift;
     private final List<ImpactAnalysis> rounds = new ArrayList<>();
 
-    /// The cluster option `scheduling-policy`, if it is set.
+    /// Returns the cluster option `scheduling-policy`, if it is set.
     public static Optional<Policy> policyOf(Cib cib, Instant now) {
         return Inventory.configuredPolicy(cib, now);
     }
 
-    /// The cluster's status as Pacemaker's own tools show it.
+    /// Returns the cluster's status as Pacemaker's own tools show it.
     public static Observation observe(Cib cib, Instant now) {
         return observe(cib, now, Policy.PACEMAKER);
     }
 
-    /// The cluster's status, from which a plan under this policy starts.
+    /// Returns the cluster's status, from which a plan under this policy starts.
     public static Observation observe(Cib cib, Instant now, Policy policy) {
         return Observation.of(InterpretedStatus.read(Inventory.expand(cib, now, policy)));
     }
 
-    /// For each fence device the nodes from which locations keep it, so that they don't use it.
+    /// Returns for each fence device the nodes that can't use it because location constraints ban it there.
     public static Map<String, List<NodeName>> fenceDeviceBans(Cib cib, Instant now) {
         var situation = InterpretedStatus.read(Inventory.expand(cib, now, Policy.PACEMAKER));
         var inventory = situation.inventory();
@@ -86,13 +86,12 @@ public final class Scheduler {
                 .fenceDeviceBans(inventory);
     }
 
-    /// Schedules for a document in which secrets may be masked: a difference in secrets alone does not count as a
-    /// change.
+    /// Schedules for a CIB in which secrets may be masked: a difference in secrets alone does not count as a change.
     public static Schedule schedule(Cib cib, Instant now, Policy policy) {
         return new Scheduler(cib, now, policy, Secrets.MASKED).decide();
     }
 
-    /// As [#schedule(Cib, Instant, Policy)], for a cluster's live document, in which secrets are not masked.
+    /// As [#schedule(Cib, Instant, Policy)], for a cluster's live CIB, in which secrets are not masked.
     public static Schedule scheduleLive(Cib cib, Instant now, Policy policy) {
         return new Scheduler(cib, now, policy, Secrets.KNOWN).decide();
     }
@@ -131,7 +130,8 @@ public final class Scheduler {
         return round;
     }
 
-    /// That policy reads the histories differently, so it needs facts of its own.
+    /// Returns the placement under the policy `pacemaker`. That policy reads the histories differently, so it needs its own
+    /// situation.
     private Assignment placeAsPacemaker() {
         var stock =
                 InterpretedStatus.read(
@@ -144,7 +144,7 @@ public final class Scheduler {
         return Assigner.assign(situation.inventory(), situation, constraints, scores);
     }
 
-    /// One round: chooses the nodes, plans the actions, and decides which of them happen in which order.
+    /// Runs one round: chooses the nodes, plans the actions, and decides which of them happen in which order.
     private CandidatePlan plan(Holds holds) {
         var inventory = situation.inventory();
         var assigned = place(situation, constraints, holds);
@@ -199,7 +199,7 @@ public final class Scheduler {
         return plan;
     }
 
-    /// Deletes the histories of migrations that are over. Only for a cluster in which nothing else is to be done.
+    /// Returns a graph that deletes the histories of finished migrations. Use it only if the cluster has nothing else to do.
     static TransitionGraph cleanUp(Situation situation, Assignment assignment) {
         var draft = draft(situation, assignment);
         var deletions =

@@ -1,7 +1,7 @@
-/// Makes a transition graph, with its reasons, from a document and a time.
+/// The scheduler: computes a transition graph, with its reasons, from a CIB and a time.
 ///
-/// `Scheduler` shows all stages in their order. Other modules use this package, `observe`, `check`, `explain`, `outage`
-/// and `MigrationState`, and no other package of this module.
+/// `Scheduler` shows all stages in their order. Other modules use this package, `observe`, `verification`, `explain`, `outage`
+/// and `migrationhistory`, and no other package of this module.
 @NullMarked
 package io.systole.scheduler;
 

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What the recurring monitors of a resource have reported on one node since it got its present role there.
+/// The results of a resource's recurring monitors on one node, since the resource got its present role there.
 ///
 /// @param results  oldest first
-/// @param failures those of them that have failed, unless a probe came later
+/// @param failures the failed results that no probe has followed
 record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
     /// @param entries oldest first
     static MonitorHistory of(List<HistoryEntry> entries) {

@@ -11,14 +11,15 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A failure of a recurring monitor that is not confirmed. The resource counts as healthy.
+/// A failure of a recurring monitor that does not count until a repetition confirms it. Meanwhile the resource counts as healthy.
+/// Such a failure is also called an alarm.
 ///
-/// The host is asked by starting the monitors of the resource again: a probe would check less, and the history keeps the
-/// failure of only one monitor. What the next plan must know is a note in their step numbers.
+/// The resource's monitors are started again instead of a probe, because a probe would check less, and the history keeps the
+/// failure of only one monitor. The state for the next plan is stored as a note in their step numbers.
 ///
 /// @param since    when the stage was reached
 /// @param failures the entries that must not count, oldest first; none once they are cleared
-/// @param monitors as they are to be started
+/// @param monitors the monitors as they are to be started
 public record UnconfirmedFailure(
         Primitive resource,
         Node node,
@@ -27,15 +28,15 @@ public record UnconfirmedFailure(
         List<HistoryEntry> failures,
         List<Monitor> monitors) {
 
-    /// Alarms are in a row unless this time, or three intervals of the slowest monitor, lie between them.
+    /// Alarms count as consecutive unless this time, or three intervals of the slowest monitor, lie between them.
     static final Duration QUIET_TIME = Duration.ofMinutes(10);
 
     public enum Stage {
-        /// The host is to be asked.
+        /// The monitors are to be repeated.
         OPEN,
-        /// All monitors have found the resource well. The failure is to be cleared.
+        /// All monitors have found the resource healthy. The failure is to be cleared.
         REFUTED,
-        /// Nothing is to be done, but another alarm would be in a row with this one.
+        /// Nothing is to be done, but another alarm would count as consecutive.
         RECENT,
         /// The quiet time is over. The count of alarms is to be reset.
         EXPIRED,
@@ -55,7 +56,7 @@ public record UnconfirmedFailure(
         return stage == Stage.OPEN;
     }
 
-    /// The fail counts of its monitors without this alarm, by the names of their node attributes.
+    /// Returns the fail counts of its monitors without this alarm, by the names of their node attributes.
     public SortedMap<String, Integer> realFailCounts() {
         var counts = new TreeMap<String, Integer>();
         for (Monitor monitor : monitors)

@@ -19,14 +19,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds an [UnconfirmedFailure] in what one node has recorded of a resource.
+/// Finds an [UnconfirmedFailure] in a node's history of a resource, and decides whether the failed monitor is repeated.
 ///
 /// | the last failure is that of | it means |
 /// |---|---|
 /// | any monitor, and all have succeeded since | a false alarm |
-/// | an ordinary monitor | the host is asked, unless three alarms came shortly before |
-/// | a question that timed out | the host is asked again, `monitor-retries` times in all |
-/// | a question that was answered | the resource has failed |
+/// | an ordinary monitor | the monitors are repeated, unless three alarms came shortly before |
+/// | a repetition that timed out | they are repeated again, `monitor-retries` times in all |
+/// | a repetition that did not time out | the resource has failed |
 public final class UnconfirmedFailureReader {
 
     private static final int RETRIES_OF_A_VM = 3;
@@ -58,11 +58,11 @@ public final class UnconfirmedFailureReader {
                         .map(OperationDefinition::interval)
                         .distinct()
                         .toList();
-        var asked = all.stream().filter(this::isAsked).toList();
-        this.monitors = asked.isEmpty() ? all : asked;
+        var repeated = all.stream().filter(this::isAsked).toList();
+        this.monitors = repeated.isEmpty() ? all : repeated;
     }
 
-    /// Empty if no monitor has failed, or if its failure counts.
+    /// Returns empty if no monitor has failed, or if its failure counts.
     ///
     /// @param name    the resource's name in the history
     /// @param entries oldest first
@@ -101,8 +101,8 @@ public final class UnconfirmedFailureReader {
                 && (role == Role.PROMOTED) == (expectedExitCode == ExitCode.PROMOTED);
     }
 
-    /// A monitor that has a time of its own is left alone unless it has raised an alarm. So is one whose failure would
-    /// reset the host.
+    /// Whether the monitor is repeated. One with `interval-origin` or `start-delay` is repeated only if it has raised an alarm,
+    /// and one whose failure would reset the host is not.
     private boolean isAsked(Interval monitor) {
         var options =
                 OperationOptions.of(inventory, resource, Task.MONITOR, monitor, Optional.of(node));
@@ -140,12 +140,12 @@ public final class UnconfirmedFailureReader {
     private Optional<UnconfirmedFailure> unanswered(HistoryEntry failure) {
         MonitorRetry note = MonitorHistory.noteOf(failure).orElse(NO_NOTE);
         boolean isNew = note.question() == 0;
-        boolean asks =
+        boolean shouldRetry =
                 isNew
                         ? note.alarms() < MonitorRetry.MOST_ALARMS
                         : failure.status() == ExecutionStatus.TIMED_OUT.code()
                                 && note.question() < retries(resource);
-        if (!asks || mustStopAtOnce()) return Optional.empty();
+        if (!shouldRetry || mustStopAtOnce()) return Optional.empty();
         return alarm(Stage.OPEN, failure, note.alarms() + (isNew ? 1 : 0), note.question() + 1);
     }
 
@@ -156,7 +156,7 @@ public final class UnconfirmedFailureReader {
     private Optional<UnconfirmedFailure> answered() {
         HistoryEntry last = history.results().getLast();
         List<MonitorRetry> notes = monitors.stream().flatMap(it -> noteOf(it).stream()).toList();
-        // Without a note the monitors have recovered before they could be asked.
+        // Without a note the monitors have recovered before they could be repeated.
         if (notes.isEmpty())
             return history.lastFailure().flatMap(_ -> alarm(Stage.REFUTED, last, 1, 0));
         int alarms = notes.stream().mapToInt(MonitorRetry::alarms).max().orElseThrow();
@@ -191,7 +191,7 @@ public final class UnconfirmedFailureReader {
                         resource, node, stage, timeOf(since), history.failures(), noted));
     }
 
-    /// The monitor's fail count without the alarm. While the monitor has a note, no real failure has been added.
+    /// Returns the monitor's fail count without the alarm. While the monitor has a note, no real failure has been added.
     private int realFailures(Interval monitor, boolean isAlarmCounted) {
         long count = number(attribute("fail-count", monitor));
         if (isAlarmCounted && hasRaisedAlarm(monitor)) count--;
@@ -199,8 +199,8 @@ public final class UnconfirmedFailureReader {
         return Math.clamp(count, 0, noted);
     }
 
-    /// Goes by the time of its last counted failure: the count may lag behind the history, and the failure of another
-    /// monitor may have replaced its own there.
+    /// Decides by the time of the monitor's last counted failure, because the count may lag behind the history, and another
+    /// monitor's failure may have replaced its own there.
     private boolean hasRaisedAlarm(Interval monitor) {
         long counted = number(attribute("last-failure", monitor));
         return counted == 0
@@ -220,14 +220,14 @@ public final class UnconfirmedFailureReader {
         return kind + "-" + name + "#monitor_" + monitor.millis();
     }
 
-    /// `INFINITY` counts as a great many.
+    /// Returns the numeric value of a node attribute. `INFINITY` counts as the largest `int`.
     private long number(String attribute) {
         return node.attribute(attribute)
                 .map(it -> LenientParser.integer(it).orElse(Integer.MAX_VALUE))
                 .orElse(0L);
     }
 
-    /// Never in the future, whatever the host's clock says.
+    /// Returns the entry's time, but never a future one, whatever the host's clock says.
     private Instant timeOf(HistoryEntry entry) {
         return Instant.ofEpochSecond(
                 Math.min(Math.max(entry.lastChange(), 0), inventory.now().getEpochSecond()));

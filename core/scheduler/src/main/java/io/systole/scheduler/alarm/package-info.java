@@ -1,4 +1,4 @@
-/// Failed monitors that are not believed before the host has been asked again. Only the policy `continuity` asks.
+/// Finds unconfirmed failures: failed monitors that are repeated before they count. Only the policy `continuity` repeats them.
 @NullMarked
 package io.systole.scheduler.alarm;
 

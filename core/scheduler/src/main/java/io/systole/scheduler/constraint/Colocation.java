@@ -4,7 +4,7 @@ import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.Resource;
 
-/// The dependent should run where the primary runs, or elsewhere if the score is negative.
+/// A resolved colocation constraint: the dependent should run where the primary runs, or elsewhere if the score is negative.
 ///
 /// @param attribute     nodes with the same value of this attribute count as one place (`#uname` by default)
 /// @param dependentRole UNKNOWN: any

@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// The colocations of each resource, sorted by the importance of the partner. Of equal ones the newest comes first.
+/// Indexes the colocations by dependent and by primary. Each list is sorted by the importance of the partner, and on a tie the
+/// newest comes first.
 final class ColocationIndex {
     private static final Comparator<Resource> BY_IMPORTANCE =
             Comparator.comparingInt(Resource::priority)
@@ -36,7 +37,7 @@ final class ColocationIndex {
         withThis = new ArrayList<>(other.withThis);
     }
 
-    /// A copy that can be extended without changing this index.
+    /// Returns a copy that can be extended without changing this index.
     ColocationIndex copy() {
         return new ColocationIndex(this);
     }

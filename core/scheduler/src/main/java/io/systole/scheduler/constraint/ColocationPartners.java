@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The colocations of a resource: its own, and those of its ancestors.
+/// Collects the colocations that apply to a resource: its own, and those of its ancestors.
 ///
 /// A group's colocations apply to its first member as dependent and to its last member as primary, a clone's to every
 /// instance, a bundle's to its containers. Lists are sorted by partner, like each resource's own.
@@ -26,7 +26,7 @@ public final class ColocationPartners {
         /// Whether a resource inside a bundle already represents the bundle.
         boolean representsBundle(Resource inside);
 
-        /// After everything has been placed.
+        /// The progress after all resources have been placed.
         Progress DONE =
                 new Progress() {
                     @Override
@@ -56,21 +56,21 @@ public final class ColocationPartners {
         clonesWithThis.clear();
     }
 
-    /// Colocations in which the resource is the dependent, the most important primary first.
+    /// Returns the colocations in which the resource is the dependent, the most important primary first.
     public List<Colocation> thisWith(Resource dependent) {
         if (!(dependent.parent().isPresent() || dependent instanceof Group))
             return index.thisWith(dependent);
         return new Collector(Side.DEPENDENT, dependent).collect();
     }
 
-    /// Colocations in which the resource is the primary, the most important dependent first.
+    /// Returns the colocations in which the resource is the primary, the most important dependent first.
     public List<Colocation> withThis(Resource primary) {
         if (!(primary.parent().isPresent() || primary instanceof Group))
             return index.withThis(primary);
         return new Collector(Side.PRIMARY, primary).collect();
     }
 
-    /// Those of {@link #withThis} whose dependent is a clone. These are few but are requested often: once for each VM
+    /// Returns the colocations of [#withThis] whose dependent is a clone. These are few but are requested often: once for each VM
     /// that is colocated with the clone.
     public List<Colocation> clonesWithThis(Clone primary) {
         if (primary.parent().isPresent()) return clonesAmong(withThis(primary));

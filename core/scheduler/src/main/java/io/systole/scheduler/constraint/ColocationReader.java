@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Reads `rsc_colocation`, both pairs and sets.
+/// Reads `rsc_colocation` constraints, both pairs and resource sets, into [Colocation]s.
 final class ColocationReader {
     static final String DEFAULT_ATTRIBUTE = "#uname";
 

@@ -19,7 +19,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Finds the constraints between two resources.
+/// Looks up the constraints that apply to a resource or link two resources, including those of their ancestors. `HoldPlanner` and
+/// `ImpactAnalysis` use it.
 public final class ConstraintIndex {
     /// An ordering of two resources.
     record Link(String id, Resource first, Resource then) {}
@@ -58,7 +59,7 @@ public final class ConstraintIndex {
         byThen.computeIfAbsent(then, _ -> new ArrayList<>()).add(new Link(id, first, then));
     }
 
-    /// Orderings by which `first` has to be up while `then` is.
+    /// Returns the orderings by which `first` has to be up while `then` is.
     private List<Link> links(Primitive first, Primitive then) {
         var links = new ArrayList<Link>();
         var firsts = first.lineage();
@@ -68,12 +69,12 @@ public final class ConstraintIndex {
         return links;
     }
 
-    /// The ids of these orderings.
+    /// Returns the ids of the orderings by which `first` has to be up while `then` is.
     public List<String> between(Primitive first, Primitive then) {
         return links(first, then).stream().map(Link::id).distinct().toList();
     }
 
-    /// The setting `on-move` of these orderings.
+    /// Returns the `on-move` setting of the orderings [#between] the two. `restart` takes precedence.
     public OnMove onMove(Primitive first, Primitive then) {
         OnMove found = OnMove.UNSPECIFIED;
         for (Link link : links(first, then)) {
@@ -84,7 +85,7 @@ public final class ConstraintIndex {
         return found;
     }
 
-    /// All primitives it is directly ordered after.
+    /// Returns all primitives that `then` is directly ordered after.
     public Set<Primitive> dependencies(Primitive then) {
         var firsts = new LinkedHashSet<Primitive>();
         for (Resource end : then.lineage())
@@ -93,7 +94,7 @@ public final class ConstraintIndex {
         return firsts;
     }
 
-    /// Ids of the location constraints that ban it from its node.
+    /// Returns the ids of the location constraints that ban the resource from the node.
     public List<String> bans(Primitive resource, Node from) {
         var ids = new LinkedHashSet<String>();
         for (Location location : locations(resource))
@@ -102,7 +103,7 @@ public final class ConstraintIndex {
         return List.copyOf(ids);
     }
 
-    /// Ids of mandatory colocations of a dependent with a primary.
+    /// Returns the ids of the mandatory colocations of a dependent with a primary.
     public List<String> colocations(Primitive dependent, Primitive primary) {
         var ids = new LinkedHashSet<String>();
         var dependents = dependent.lineage();
@@ -121,7 +122,7 @@ public final class ConstraintIndex {
         return Optional.ofNullable(definitions.get(id));
     }
 
-    /// The id of an ordering of whatever kind, a mandatory one first.
+    /// Returns the id of an ordering of any kind between the two, preferring a mandatory one.
     public Optional<String> anyOrdering(Resource first, Resource then) {
         return Stream.of(byThen, othersByThen)
                 .flatMap(links ->
@@ -132,12 +133,12 @@ public final class ConstraintIndex {
                 .findFirst();
     }
 
-    /// Its own locations, and those of its ancestors.
+    /// Returns the location constraints of the resource and of its ancestors.
     public List<Location> locations(Resource resource) {
         return inherited(resource, constraints::locations);
     }
 
-    /// The sum of these locations for a node; empty if none names it.
+    /// Returns the sum of the scores that [#locations] gives a node; empty if none names it.
     public Optional<Score> score(Resource resource, Node node) {
         return locations(resource).stream()
                 .flatMap(it -> it.wishes().stream())
@@ -146,12 +147,12 @@ public final class ConstraintIndex {
                 .reduce(Score::plus);
     }
 
-    /// The colocations in which it, or an ancestor, is the dependent.
+    /// Returns the colocations in which the resource, or an ancestor, is the dependent.
     public List<Colocation> primaries(Resource resource) {
         return inherited(resource, constraints::thisWith);
     }
 
-    /// The colocations in which it, or an ancestor, is the primary.
+    /// Returns the colocations in which the resource, or an ancestor, is the primary.
     public List<Colocation> dependents(Resource resource) {
         return inherited(resource, constraints::withThis);
     }
@@ -163,7 +164,7 @@ public final class ConstraintIndex {
                 .toList();
     }
 
-    /// For each fence device the nodes from which locations keep it.
+    /// Returns for each fence device the nodes from which location constraints ban it.
     public Map<String, List<NodeName>> fenceDeviceBans(Inventory inventory) {
         var bans = new LinkedHashMap<String, List<NodeName>>();
         for (Resource resource : inventory.all())

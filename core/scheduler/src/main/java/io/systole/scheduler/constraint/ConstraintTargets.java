@@ -65,7 +65,7 @@ final class ConstraintTargets {
         return Optional.of(match.id().equals(id) ? match : match.top());
     }
 
-    /// The members of a template or tag; empty if the id is unknown or that of a resource.
+    /// Returns the members of a template or tag; empty if the id is unknown or that of a resource.
     List<String> membersOf(String id) {
         if (resources.containsKey(id)) return List.of();
         List<String> members = templates.get(id);
@@ -93,8 +93,7 @@ final class ConstraintTargets {
         return expanded;
     }
 
-    /// The set for the id in a plain attribute: the members of a template or tag without sequence, or the resource
-    /// alone.
+    /// Returns the set for the id in a plain attribute: the members of a template or tag without sequence, or the resource alone.
     ResourceSet setOf(String id, Map<String, String> attributes) {
         List<String> members = membersOf(id);
         var all = new LinkedHashMap<>(attributes);

@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// All constraints, configured and implied, in terms of resources and nodes.
+/// All constraints of a CIB, configured and implied, resolved to resources and nodes. [#resolve] builds them once, and placement
+/// and action planning read them.
 public final class Constraints {
     private final List<Ordering> orderings;
     private final List<Location> locations;
@@ -109,53 +110,54 @@ public final class Constraints {
         return lists;
     }
 
-    /// In configuration order. Only configured ones: those implied by groups and clones are created with their actions.
+    /// Returns the configured orderings in configuration order. Those implied by groups and clones are created with their
+    /// actions.
     public List<Ordering> orderings() {
         return orderings;
     }
 
-    /// What this ordering says about moves of its first resource, otherwise what the dependent resource says.
+    /// Returns the `on-move` setting of this ordering, or else that of the dependent resource.
     public OnMove onMove(String constraintId, Resource then) {
         OnMove configured = onMove.getOrDefault(constraintId, OnMove.UNSPECIFIED);
         return configured == OnMove.UNSPECIFIED ? OnMove.of(then) : configured;
     }
 
-    /// Colocations with the resource or one of its ancestors as primary, the most important first.
+    /// Returns the colocations with the resource or an ancestor as primary, the most important first.
     public List<Colocation> withThis(Resource primary) {
         return afterPlacement.withThis(primary);
     }
 
-    /// Colocations with the resource or one of its ancestors as dependent, the most important first.
+    /// Returns the colocations with the resource or an ancestor as dependent, the most important first.
     public List<Colocation> thisWith(Resource dependent) {
         return afterPlacement.thisWith(dependent);
     }
 
-    /// The effective colocations of every resource during placement.
+    /// Returns the effective colocations of every resource during placement.
     public ColocationPartners partners(ColocationPartners.Progress progress) {
         return new ColocationPartners(colocations.copy(), progress);
     }
 
-    /// The newest first. They are applied in this order.
+    /// Returns all location constraints, the newest first. They are applied in this order.
     public List<Location> locations() {
         return locations;
     }
 
-    /// Those of the resource itself, the newest first.
+    /// Returns the location constraints of the resource itself, the newest first.
     public List<Location> locations(Resource resource) {
         return locationsByResource.get(resource.index());
     }
 
-    /// The immediate effects of missing tickets, in configuration order.
+    /// Returns the immediate effects of missing tickets, in configuration order.
     public List<TicketEffect> ticketEffects() {
         return ticketEffects;
     }
 
-    /// Whether a lost ticket forbids any action on it.
+    /// Whether a lost ticket forbids any action on the resource.
     public boolean isFrozen(Resource resource) {
         return resource instanceof Primitive primitive && frozen.contains(primitive);
     }
 
-    /// Whether a missing ticket stops or demotes it.
+    /// Whether a missing ticket stops or demotes the resource.
     public boolean lacksTicket(Resource resource) {
         return unpromotable.containsKey(resource)
                 || ticketEffects.stream()
@@ -164,23 +166,23 @@ public final class Constraints {
                 || resource.parent().filter(this::lacksTicket).isPresent();
     }
 
-    /// The ticket that is needed for promotion, if it is missing.
+    /// Returns the ticket that is needed for promotion, if it is missing.
     public Optional<String> missingPromotionTicket(Resource clone) {
         return Optional.ofNullable(unpromotable.get(clone));
     }
 
-    /// The connection to the only node where the resource may run. The resource runs inside this connection, or inside
+    /// Returns the connection to the only node where the resource may run. The resource runs inside this connection, or inside
     /// the resource that also contains the connection.
     public static Optional<Primitive> confiningConnection(Primitive primitive) {
         return ImpliedColocations.confiningConnection(primitive);
     }
 
-    /// Fencing demanded because of lost tickets, in configuration order.
+    /// Returns the fencing demanded because of lost tickets, in configuration order.
     public List<RecoveryNeed.FencingWanted> demands() {
         return demands;
     }
 
-    /// The colocations of the resource and its parents, in either role.
+    /// Returns the colocations of the resource and its parents, in either role.
     public Set<Colocation> colocations(Resource resource) {
         var all = new LinkedHashSet<Colocation>();
         for (Resource at : resource.lineage()) {

@@ -7,10 +7,10 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.inventory.ResourceDiscovery;
 import java.util.List;
 
-/// The scores of a resource for certain nodes, with rules already evaluated.
+/// A resolved location constraint: the scores of a resource for certain nodes, with rules already evaluated.
 ///
 /// @param role UNKNOWN: any
-/// @param isStanding it only names nodes: no command has made it, and it follows neither time, health nor attributes
+/// @param isStanding the constraint only names nodes: no command has created it, and it depends on no time, health or attribute
 public record Location(
         String id,
         Resource resource,
@@ -18,6 +18,7 @@ public record Location(
         ResourceDiscovery discovery,
         List<Wish> wishes,
         boolean isStanding) {
+    /// The score for one node.
     public record Wish(Node node, Score score) {}
 
     public Location {

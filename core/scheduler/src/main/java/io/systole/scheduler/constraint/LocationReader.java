@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Reads `rsc_location`.
+/// Reads `rsc_location` constraints into [Location]s: expands sets and patterns, and evaluates rules for each node.
 final class LocationReader {
     private final Inventory inventory;
     private final Situation situation;
@@ -119,7 +119,7 @@ final class LocationReader {
         var score = Optional.ofNullable(attributes.get("score")).flatMap(this::parse);
         if (scoreAttribute.isEmpty() && score.isEmpty()) return;
 
-        var wishes = new ArrayList<Location.Wish>();
+        var nodeScores = new ArrayList<Location.Wish>();
         for (Node node : inventory.nodes()) {
             if (!passes(rule, resource, node, groups)) continue;
             var points =
@@ -127,9 +127,9 @@ final class LocationReader {
                             ? score
                             : attributeFor(resource, node, scoreAttribute.get())
                                     .flatMap(this::parse);
-            points.ifPresent(value -> wishes.add(new Location.Wish(node, value)));
+            points.ifPresent(value -> nodeScores.add(new Location.Wish(node, value)));
         }
-        found(definition, resource, role.get(), wishes);
+        found(definition, resource, role.get(), nodeScores);
     }
 
     private boolean passes(Condition.Rule rule, Resource resource, Node node, List<String> groups) {
@@ -179,7 +179,7 @@ final class LocationReader {
             LocationDefinition definition,
             Resource resource,
             Role role,
-            List<Location.Wish> wishes) {
+            List<Location.Wish> nodeScores) {
         ResourceDiscovery discovery =
                 switch (definition
                         .attribute("resource-discovery")
@@ -193,7 +193,7 @@ final class LocationReader {
                 !definition.id().startsWith(RequestedLocation.PREFER)
                         && !definition.id().startsWith(RequestedLocation.BAN)
                         && definition.rules().stream().allMatch(LocationReader::onlyNamesNodes);
-        found.accept(new Location(definition.id(), resource, role, discovery, wishes, isStanding));
+        found.accept(new Location(definition.id(), resource, role, discovery, nodeScores, isStanding));
     }
 
     private static boolean onlyNamesNodes(Condition condition) {

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/// A pattern for resource names: an extended regular expression that may match anywhere in the name. A leading `!`
-/// selects all names that don't match.
+/// The `rsc-pattern` of a location constraint: an extended regular expression that may match anywhere in a resource's name. A
+/// leading `!` selects all names that don't match.
 record NamePattern(Pattern expression, boolean inverted) {
     private static final Pattern POSIX_CLASS =
             Pattern.compile("\\[:(alpha|digit|alnum|upper|lower|space|punct):]");
@@ -36,7 +36,7 @@ record NamePattern(Pattern expression, boolean inverted) {
                 });
     }
 
-    /// The whole match and its groups; empty if the name isn't selected. An inverted pattern has no groups.
+    /// Returns the whole match and its groups; empty if the name isn't selected. An inverted pattern has no groups.
     Optional<List<String>> match(String name) {
         Matcher matcher = expression.matcher(name);
         if (matcher.find() == inverted) return Optional.empty();

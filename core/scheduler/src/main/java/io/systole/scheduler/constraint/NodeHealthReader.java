@@ -11,7 +11,7 @@ import io.systole.scheduler.inventory.ResourceDiscovery;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Converts the health of nodes to locations of every top-level resource.
+/// Converts the `#health` attributes of nodes to location constraints for every top-level resource.
 final class NodeHealthReader {
     private static final String ATTRIBUTE = "#health";
 

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Reads `rsc_order`, both pairs and sets, and adds the inverse orderings.
+/// Reads `rsc_order` constraints, both pairs and resource sets, into [Ordering]s, and adds the inverse orderings.
 final class OrderReader {
     private final ConstraintTargets targets;
     private final Consumer<Ordering> found;
@@ -134,7 +134,7 @@ final class OrderReader {
                         restarts ? Force.RESTARTING_INVERSE : kind.inverse()));
     }
 
-    /// How many instances of a clone are enough; 0: all that can start.
+    /// Returns how many instances of a clone are enough; 0: all that can start.
     private static int minimumOf(OrderDefinition definition, Resource first) {
         if (!(first instanceof Clone)) return 0;
         var configured = first.meta("clone-min");

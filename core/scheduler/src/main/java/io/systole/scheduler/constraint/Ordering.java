@@ -7,7 +7,7 @@ import java.util.List;
 
 /// An ordering of two resources' operations, with sets and symmetry already expanded.
 ///
-/// In configuration order, which matters if two orderings concern the same pair.
+/// Orderings are kept in configuration order, which matters if two orderings concern the same pair.
 public sealed interface Ordering {
     String constraintId();
 
@@ -23,7 +23,7 @@ public sealed interface Ordering {
         OPTIONAL,
         /// Optional, but the second restarts when the first starts (`restart-type=restart`).
         RESTARTING,
-        /// The inverse of that: it is stopped when the other stops.
+        /// The inverse of [#RESTARTING]: the dependent resource is stopped when the other stops.
         RESTARTING_INVERSE,
         /// Never at the same time.
         SERIALIZE,

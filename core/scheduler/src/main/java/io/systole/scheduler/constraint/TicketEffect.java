@@ -8,9 +8,9 @@ public sealed interface TicketEffect {
 
     String ticket();
 
-    /// It must not run anywhere.
+    /// The resource must not run anywhere.
     record Ban(Primitive resource, String ticket) implements TicketEffect {}
 
-    /// It stays as it is, and nothing may be done to it.
+    /// The resource stays as it is, and nothing may be done to it.
     record Freeze(Primitive resource, String ticket) implements TicketEffect {}
 }

@@ -4,7 +4,7 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 
-/// A comparison that must wait until a bundle's container has been placed, because the address of the bundle's
+/// A comparison of parameters that must wait until a bundle's container has been placed, because the address of the bundle's
 /// connection is that of the host. Made by {@link Drift#settle}.
 public sealed interface DeferredComparison {
     Primitive connection();
@@ -13,11 +13,11 @@ public sealed interface DeferredComparison {
 
     HistoryEntry entry();
 
-    /// For an operation that was run on the connection since its start.
+    /// Compares an operation that was run on the connection since its start.
     record OfOperation(Primitive connection, Node node, HistoryEntry entry)
             implements DeferredComparison {}
 
-    /// For a recorded failure, which is cleared if the parameters have changed.
+    /// Compares a recorded failure, which is cleared if the parameters have changed.
     record OfFailure(Primitive connection, Node node, HistoryEntry entry)
             implements DeferredComparison {}
 }

@@ -7,7 +7,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.InconclusiveChange;
 import java.util.Optional;
 
-/// A difference between what runs and what is configured, in terms of what must be done about it.
+/// A difference between a running resource and its configuration, expressed as the action that resolves it.
 public sealed interface Difference {
     Primitive resource();
 
@@ -24,18 +24,19 @@ public sealed interface Difference {
     record RestartNeeded(Primitive resource, TaskName task, Interval interval)
             implements Difference {}
 
-    /// It would have to be restarted, but keeps running if its node finds it running with the new parameters.
+    /// The resource would have to be restarted, but keeps running if its node finds it running with the new parameters.
     ///
-    /// @param question counts from 1
+    /// @param question the number of the attempt, from 1
     record CheckNeeded(Primitive resource, Node node, int question) implements Difference {}
 
     /// The new parameters seem to name something else: the resource must stop there and can't migrate.
     record Replaced(Primitive resource, Node node) implements Difference {}
 
-    /// The check has not found it, but the agent may not have looked: it is not restarted, and can't migrate.
+    /// The change monitor has not found the resource, but the agent may not have looked. The resource is not restarted, and can't
+    /// migrate.
     record Doubted(Primitive resource, Node node, InconclusiveChange doubt) implements Difference {}
 
-    /// The monitor that a [InconclusiveChange] has started is no longer needed, and its only record is a failure.
+    /// The monitor that an [InconclusiveChange] has started is no longer needed, and its only record is a failure.
     record FailedConfirmation(Cancel cancel) implements Difference {
         @Override
         public Primitive resource() {
@@ -65,7 +66,7 @@ public sealed interface Difference {
             String reason)
             implements Difference {}
 
-    /// Its fail count there must be cleared.
+    /// The resource's fail count on the node must be cleared.
     ///
     /// @param afterFencingOf the remote node whose fencing, if it happens, comes first
     record ClearFailures(

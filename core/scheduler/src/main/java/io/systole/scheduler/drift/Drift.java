@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// All differences between what runs and what is configured.
+/// The differences between the running resources and their configuration, such as changed parameters. The scheduler detects them
+/// once per run, and plans reloads, restarts and cancellations for them.
 public final class Drift {
-    /// Whether secrets in the document are reliable.
+    /// Whether secrets in the CIB are reliable.
     public enum Secrets {
-        /// Secrets may have been masked when the document was saved, so a difference only in secrets is ignored.
+        /// Secrets may have been masked when the CIB was saved, so a difference only in secrets is ignored.
         MASKED,
         KNOWN
     }
@@ -54,7 +55,7 @@ public final class Drift {
         return new Drift(comparison, search.differences(), search.open(), search.agentChanged());
     }
 
-    /// By node in natural name order, for each node in the order of its history.
+    /// Returns the differences by node in natural name order, and for each node in the order of its history.
     public List<Difference> differences() {
         return differences;
     }
@@ -64,17 +65,17 @@ public final class Drift {
         return agentChanged.contains(resource);
     }
 
-    /// Whether its new parameters may name something else than what runs.
+    /// Whether the resource's new parameters may name something other than what runs.
     public boolean isReplaced(Primitive resource) {
         return replaced.contains(resource);
     }
 
-    /// Whether no node has found it running with its new parameters yet.
+    /// Whether no node has found the resource running with its new parameters yet.
     public boolean needsCheck(Primitive resource) {
         return unchecked.contains(resource);
     }
 
-    /// Comparisons that can be made only after containers have been placed.
+    /// Returns the comparisons that can be made only after containers have been placed.
     public List<DeferredComparison> open() {
         return open;
     }
@@ -94,7 +95,7 @@ public final class Drift {
         return found;
     }
 
-    /// Changes that concern only secrets, as far as found until now.
+    /// Returns the changes found so far that concern only secrets.
     public List<SecretChange> secretChanges() {
         return comparison.secretChanges();
     }

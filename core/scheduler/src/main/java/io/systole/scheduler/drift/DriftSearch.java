@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Searches the histories of all nodes on which a difference can be resolved.
+/// Searches the histories for [Difference]s from the configuration, on all nodes on which a difference can be resolved.
 final class DriftSearch {
     private final Situation situation;
     private final ReloadOrRestart comparison;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Puts a [ChangeMonitor] in the place of the restart after a change of parameters, and reads its answer.
+/// Implements `on-change=keep`: replaces the restart after a parameter change by a [ChangeMonitor], and evaluates its result.
 public final class KeptChanges {
     private static final int MOST_QUESTIONS = 3;
 
@@ -28,42 +28,41 @@ public final class KeptChanges {
         this.situation = situation;
     }
 
-    /// @param compare the differences of one entry by Pacemaker's rules
+    /// @param compare returns the differences of one entry by Pacemaker's rules
     List<Difference> differences(
             Primitive resource,
             OperationHistory history,
             Function<HistoryEntry, List<Difference>> compare) {
         Node node = history.node();
         List<HistoryEntry> entries = history.sinceStart();
-        int asked = entries.size() - 1;
-        while (asked >= 0 && !isAnswer(entries.get(asked))) asked--;
+        int answerIndex = entries.size() - 1;
+        while (answerIndex >= 0 && !isAnswer(entries.get(answerIndex))) answerIndex--;
         var found = new ArrayList<Difference>(0);
         for (int at = 0; at < entries.size(); at++) {
             HistoryEntry entry = entries.get(at);
-            if (at >= asked) found.addAll(compare.apply(entry));
+            if (at >= answerIndex) found.addAll(compare.apply(entry));
             else if (entry.interval().isRecurring())
                 found.addAll(renewed(resource, node, entry, compare.apply(entry)));
         }
         if (!found.isEmpty() && found.stream().anyMatch(KeptChanges::isRestart))
-            // The recurring monitors keep running with the old parameters until the answer is
-            // there.
+            // The recurring monitors keep the old parameters until the result arrives.
             return mayKeep(resource) ? List.of(ask(resource, node, 1)) : found;
-        if (asked < 0) {
+        if (answerIndex < 0) {
             if (hasOnlyFailedConfirmation(resource, history))
                 found.add(
                         new Difference.ClearFailures(
                                 resource, node, "the new guest has started", Optional.empty()));
             return found;
         }
-        HistoryEntry answer = entries.get(asked);
-        int question = ChangeMonitor.question(answer);
-        if (question == ChangeMonitor.REMINDER || ChangeMonitor.confirms(answer)) {
+        HistoryEntry answer = entries.get(answerIndex);
+        int attempt = ChangeMonitor.question(answer);
+        if (attempt == ChangeMonitor.REMINDER || ChangeMonitor.confirms(answer)) {
             found.addAll(endOfConfirmation(resource, history));
             return found;
         }
-        if (answer.isPending()) return List.of(ask(resource, node, question));
+        if (answer.isPending()) return List.of(ask(resource, node, attempt));
         if (answer.status() == ExecutionStatus.TIMED_OUT.code())
-            return List.of(ask(resource, node, question + 1));
+            return List.of(ask(resource, node, attempt + 1));
         return List.of(
                 situation
                         .of(resource)
@@ -72,19 +71,20 @@ public final class KeptChanges {
                         .filter(_ -> !situation.of(resource).failed())
                         .map(doubt ->
                                 doubt.stage() == InconclusiveChange.Stage.WITHDRAWN
-                                        ? ask(resource, node, question + 1)
+                                        ? ask(resource, node, attempt + 1)
                                         : new Difference.Doubted(resource, node, doubt))
                         .orElseGet(() -> new Difference.Replaced(resource, node)));
     }
 
-    /// The stop has ended that monitor, but its "not running" would stay in `crm_mon`.
+    /// The stop has ended the confirmation monitor, but its "not running" would stay in `crm_mon`.
     private boolean hasOnlyFailedConfirmation(Primitive resource, OperationHistory history) {
         return history.record().entries().stream()
                         .anyMatch(it -> it.isLastFailure() && InconclusiveChange.isConfirmation(it))
                 && situation.ownFailCount(resource, history.node()) == 0;
     }
 
-    /// Pacemaker's tools and its scheduler would take its failure for one of the VM.
+    /// Cancels the confirmation monitor and clears its failure, which Pacemaker's tools and scheduler would take for one of the
+    /// VM.
     private static List<Difference> endOfConfirmation(
             Primitive resource, OperationHistory history) {
         String reason = "the changed parameters are accepted";
@@ -105,11 +105,11 @@ public final class KeptChanges {
         return steps;
     }
 
-    private Difference ask(Primitive resource, Node node, int question) {
-        return question <= MOST_QUESTIONS
+    private Difference ask(Primitive resource, Node node, int attempt) {
+        return attempt <= MOST_QUESTIONS
                         && mayKeep(resource)
                         && !namesGuestOfAnother(resource, node)
-                ? new Difference.CheckNeeded(resource, node, question)
+                ? new Difference.CheckNeeded(resource, node, attempt)
                 : new Difference.Replaced(resource, node);
     }
 
@@ -117,7 +117,7 @@ public final class KeptChanges {
         return ChangeMonitor.isResult(entry) || ChangeMonitor.confirms(entry);
     }
 
-    /// A recurring monitor keeps its place in the history, so one that is older than the check would fail unnoticed.
+    /// A recurring monitor keeps its place in the history, so one that is older than the change monitor would fail unnoticed.
     private static List<Difference> renewed(
             Primitive resource, Node node, HistoryEntry monitor, List<Difference> found) {
         return found.isEmpty() && !monitor.isLastFailure()
@@ -143,7 +143,7 @@ public final class KeptChanges {
                 && !activity.startPending();
     }
 
-    /// Whether a check only looks, whatever it finds.
+    /// Whether a change monitor has no side effects, whatever it finds.
     public static boolean isCheckHarmless(Situation situation, Primitive resource, Node node) {
         var inventory = situation.inventory();
         return !resource.agent()
@@ -153,7 +153,8 @@ public final class KeptChanges {
                         .failureResetsHost(inventory.options());
     }
 
-    /// The host would find that guest running, and the former one would run on unwatched.
+    /// Whether the new parameters name another resource's guest. The host would find that guest running, and the former guest
+    /// would keep running unmonitored.
     private boolean namesGuestOfAnother(Primitive resource, Node node) {
         var own = guest(resource, node);
         return own.isPresent()
@@ -162,7 +163,7 @@ public final class KeptChanges {
                         .anyMatch(other -> guest(other, node).equals(own));
     }
 
-    private Optional<String> guest(Primitive machine, Node node) {
-        return machine.agent().guest(situation.parameters(machine, Optional.of(node)));
+    private Optional<String> guest(Primitive vm, Node node) {
+        return vm.agent().guest(situation.parameters(vm, Optional.of(node)));
     }
 }

@@ -15,7 +15,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// Compares a recorded operation with its current configuration.
+/// Compares a recorded operation with its current configuration, and decides whether a change needs a reload, a restart, or only
+/// a rescheduled or cancelled monitor.
 final class ReloadOrRestart {
     private final Situation situation;
     private final Secrets secrets;

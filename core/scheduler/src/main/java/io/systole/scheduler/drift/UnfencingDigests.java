@@ -9,7 +9,7 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Digests of the parameters with which fence devices unfence a node, now and when it was last unfenced.
+/// Compares the parameter digests of the fence devices that unfence a node with those recorded at its last unfencing.
 public final class UnfencingDigests {
     /// Not a real operation.
     private static final TaskName TASK = TaskName.of("stonith-on");
@@ -17,7 +17,7 @@ public final class UnfencingDigests {
     private static final String ALL = "#digests-all";
     private static final String SECURE = "#digests-secure";
 
-    /// What is recorded on the node when it is unfenced.
+    /// The digests that are recorded on the node when it is unfenced.
     ///
     /// @param all     digests of all parameters
     /// @param secure  digests of all parameters except secrets
@@ -41,7 +41,7 @@ public final class UnfencingDigests {
         this.devices = devices(situation.inventory().topLevel());
     }
 
-    /// Fence devices that support unfencing, in reverse tree order.
+    /// Returns the fence devices that support unfencing, in reverse tree order.
     private static List<Primitive> devices(List<Resource> topLevel) {
         var found = new ArrayList<Primitive>();
         for (Resource resource : topLevel)

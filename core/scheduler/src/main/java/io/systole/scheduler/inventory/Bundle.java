@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// A set of identical containers, each optionally with an IP address and an instance of a primitive.
+/// A Pacemaker bundle: a set of identical containers, each optionally with an IP address and an instance of a primitive.
 public final class Bundle extends Collective {
     private final List<Replica> replicas = new ArrayList<>();
     private final int perHost;

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A bundle's elements with defaults applied: number of replicas, addresses, ports and mounts.
+/// The settings of a bundle with defaults applied: number of replicas, addresses, ports and mounts.
 ///
 /// @param wanted            requested number of replicas
 /// @param replicas          actual number of replicas
 /// @param perHost           how many replicas one host may run
 /// @param unique            replicas are unique instances; depends on the configured value, even where `perHost` was
 ///                          corrected
-/// @param addresses         of the replicas from number 0 on; there may be fewer than replicas
+/// @param addresses         IP addresses of the replicas from number 0 on; there may be fewer than replicas
 record BundleLayout(
         BundleDefinition definition,
         int promotedMax,

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/// Copies of one primitive or group on several nodes. Its children are the instances, numbered from 0.
+/// A clone resource: copies of one primitive or group on several nodes. Its children are the instances, numbered from 0.
 public final class Clone extends Collective {
     private final Copies copies;
     private final boolean forcedAnonymous;

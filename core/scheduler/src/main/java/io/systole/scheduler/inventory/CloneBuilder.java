@@ -22,7 +22,7 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Builds clones and their instances.
+/// Builds a [Clone] and its instances from the clone's definition in the CIB.
 final class CloneBuilder {
     private final InventoryBuilder inventoryBuilder;
     private final ResourceBuilder builder;

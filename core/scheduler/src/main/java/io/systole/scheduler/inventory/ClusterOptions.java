@@ -75,9 +75,9 @@ public record ClusterOptions(
         }
     }
 
-    /// How long resources may migrate away from a host before it is fenced, if the host is alive and is fenced only
-    /// because something failed on it: `evacuate-before-fencing`, default 60 s; 0 disables it. Only the policy
-    /// `continuity` uses it.
+    /// Returns how long resources may migrate away from a host before it is fenced, if the host is alive and is fenced only
+    /// because something failed on it: `evacuate-before-fencing`, default 60 s; 0 disables it. Only the policy `continuity` uses
+    /// it.
     public Duration evacuateBeforeFencing() {
         return raw("evacuate-before-fencing")
                 .flatMap(Interval::parse)

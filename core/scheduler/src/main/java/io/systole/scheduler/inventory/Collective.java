@@ -29,7 +29,7 @@ public abstract sealed class Collective extends Resource permits Group, Clone, B
         return Collections.unmodifiableList(children);
     }
 
-    /// Only while the inventory is being built.
+    /// Call this only while the inventory is being built.
     final void add(Resource child) {
         children.add(child);
     }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.inventory;
 
-/// A clone or bundle that requests more instances than the scheduler creates.
+/// Records that a clone or bundle requests more instances than the scheduler creates.
 ///
 /// @param asked requested number
 /// @param made  created number

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/// Primitives that run on one node, started in order and stopped in reverse.
+/// A resource group: primitives that run on one node, are started in order and are stopped in reverse.
 public final class Group extends Collective {
     private final boolean ordered;
     private final boolean collocated;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Defines the implicit resource that connects to a guest node.
+/// Builds the definition of the implicit `ocf:pacemaker:remote` resource that connects to a guest node.
 final class ImplicitConnection {
     private final String name;
     private final List<NameValue> meta = new ArrayList<>();

@@ -10,7 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// All nodes and resources to schedule, with their effective options.
+/// The nodes and resources to schedule, with their effective options and with clones and bundles expanded to instances.
+/// [InventoryBuilder] builds it from a CIB, and all later stages read it.
 public final class Inventory {
     private final Cib cib;
     private final Instant now;
@@ -48,12 +49,12 @@ public final class Inventory {
         for (Resource resource : all) byId.putIfAbsent(resource.id(), resource);
     }
 
-    /// Expands the configuration. The situation then adds what only history knows.
+    /// Expands the configuration. Reading the status then adds the resources that are known only from histories.
     public static InventoryBuilder expand(Cib cib, Instant now, Policy policy) {
         return InventoryBuilder.open(cib, now, policy);
     }
 
-    /// The scheduling policy set in the document. An invalid value counts as not set.
+    /// Returns the scheduling policy that is set in the CIB. An invalid value counts as not set.
     public static Optional<Policy> configuredPolicy(Cib cib, Instant now) {
         var options = ClusterOptionsReader.read(cib, RuleContext.at(now, _ -> {}));
         return options.raw("scheduling-policy")
@@ -113,7 +114,7 @@ public final class Inventory {
         return copyLimits;
     }
 
-    /// Instance attributes as they apply on the node, or without regard to any node.
+    /// Returns instance attributes as they apply on the node, or without regard to any node.
     public Map<String, String> parameters(Resource resource, Optional<Node> node) {
         return parameters.of(resource, node);
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Builds the inventory. Nodes and resources can still be added while history is read.
+/// Builds the [Inventory] from the configuration in a CIB. Nodes and resources can still be added while the histories are read.
 ///
 /// Each resource gets the next index when it is created, parents before children.
 public final class InventoryBuilder {
@@ -107,24 +107,24 @@ public final class InventoryBuilder {
         return options;
     }
 
-    /// Receives instants at which results may change without a new document, except for those that rules name.
+    /// Returns the collector of instants at which the decision may change without a new CIB, except for instants that rules name.
     public Changes changes() {
         return changes;
     }
 
-    /// Receives instants at which the results of rules may change.
+    /// Returns the collector of instants at which the results of rules may change.
     public Changes ruleChanges() {
         return ruleChanges;
     }
 
-    /// The earliest future instant of both kinds.
+    /// Returns the earliest future instant in [#changes] and [#ruleChanges].
     public Optional<Instant> nextChange() {
         return Stream.of(changes, ruleChanges)
                 .flatMap(kind -> kind.earliest().stream())
                 .min(Comparator.naturalOrder());
     }
 
-    /// The earliest future instant that no rule names.
+    /// Returns the earliest future instant that no rule names.
     public Optional<Instant> nextRetry() {
         return changes.earliest();
     }
@@ -142,7 +142,7 @@ public final class InventoryBuilder {
         return nodes.withId(id);
     }
 
-    /// The DC (designated controller), if the document names a known node.
+    /// The DC (designated controller), if the CIB names a known node.
     public Optional<Node> coordinator() {
         return nodes.coordinator();
     }
@@ -178,7 +178,7 @@ public final class InventoryBuilder {
         return resource(id).filter(Primitive.class::isInstance).map(Primitive.class::cast);
     }
 
-    /// Whether a comes before b in the tree, parents before children.
+    /// Whether `a` comes before `b` in the tree, parents before children.
     public boolean precedes(Resource a, Resource b) {
         return resources.precedes(a, b);
     }
@@ -188,7 +188,7 @@ public final class InventoryBuilder {
         return options.haveWatchdog() || resources.hasFenceDevice();
     }
 
-    /// Adds an instance for what history reports beyond the existing ones.
+    /// Adds a clone instance, for a history that no existing instance can take.
     public Resource addInstance(Clone clone) {
         return builder.addInstance(clone);
     }
@@ -227,7 +227,7 @@ public final class InventoryBuilder {
                         node.setKind(launcher.isBundled() ? Node.Kind.BUNDLE : Node.Kind.GUEST));
     }
 
-    /// Instance attributes as they apply on the node, or without regard to any node.
+    /// Returns instance attributes as they apply on the node, or without regard to any node.
     public Map<String, String> parameters(Resource resource, Optional<Node> node) {
         return parameters.of(resource, node);
     }
@@ -246,7 +246,7 @@ public final class InventoryBuilder {
                 copyLimits);
     }
 
-    /// Records it if fewer instances are created than requested.
+    /// Records a [CopyLimit] if fewer instances are created than requested.
     void noteCopies(String resource, int asked, int made) {
         if (made < asked) copyLimits.add(new CopyLimit(resource, asked, made));
     }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.inventory;
 
-/// What to do with a resource that is active on more nodes than it should be (`multiple-active`).
+/// The values of `multiple-active`: the responses to a resource that is active on more nodes than it should be.
 public enum MultipleActive {
     /// Do nothing until an administrator intervenes.
     BLOCK,

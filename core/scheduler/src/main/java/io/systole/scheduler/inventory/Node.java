@@ -62,12 +62,12 @@ public final class Node {
         return kind == Kind.CLUSTER;
     }
 
-    /// Remote, guest or bundle node: reached through a connection resource.
+    /// Whether this is a remote, guest or bundle node, which is reached through a connection resource.
     public boolean isPacemakerRemote() {
         return kind != Kind.CLUSTER;
     }
 
-    /// Guest or bundle node.
+    /// Whether this is a guest or bundle node.
     public boolean isGuest() {
         return kind == Kind.GUEST || kind == Kind.BUNDLE;
     }
@@ -101,13 +101,13 @@ public final class Node {
         return connection().flatMap(Primitive::launcher);
     }
 
-    /// Whether it is inside a bundle's container. If the configuration also lists it as a cluster member, it is treated
-    /// as one, but no other resources are placed there.
+    /// Whether the node is inside a bundle's container. If the configuration also lists it as a cluster member, it is treated as
+    /// one, but no other resources are placed there.
     public boolean isInsideBundle() {
         return kind == Kind.BUNDLE || bundleNodeSince != Integer.MAX_VALUE;
     }
 
-    /// Whether a connection leads to it. The configuration may still list it as a cluster member.
+    /// Whether a connection resource leads to the node. The configuration may still list it as a cluster member.
     public boolean isConnected() {
         return isPacemakerRemote() || connection != null;
     }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The nodes known so far, in natural name order, with their attributes.
+/// Collects the nodes and their attributes while the inventory is being built, in natural name order.
 final class NodeRegister {
     private final RuleContext context;
     private final ClusterOptions options;

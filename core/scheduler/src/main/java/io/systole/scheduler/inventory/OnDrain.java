@@ -1,6 +1,6 @@
 package io.systole.scheduler.inventory;
 
-/// What may happen to a running resource that must leave its node although it hasn't failed (`on-drain`).
+/// The values of `on-drain`: what may happen to a running resource that must leave its node although it hasn't failed.
 public enum OnDrain {
     /// Only live migration. If that is impossible, it stays.
     LIVE("live"),

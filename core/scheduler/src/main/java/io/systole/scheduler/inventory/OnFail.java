@@ -5,7 +5,7 @@ import io.systole.model.TaskName;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What a failed operation leads to, in rising severity. The most severe of several failures counts.
+/// The values of `on-fail`: the responses to a failed operation, in rising severity. The most severe of several failures counts.
 public enum OnFail {
     IGNORE,
     DEMOTE,
@@ -23,8 +23,8 @@ public enum OnFail {
     STANDBY,
     FENCE;
 
-    /// What follows where nothing is configured. A resource that can't be stopped is stopped by fencing its node; without
-    /// fencing nothing can be done about it.
+    /// Returns the default response. A resource that can't be stopped is stopped by fencing its node; without fencing nothing can
+    /// be done about it.
     static OnFail withoutSetting(TaskName task, boolean fencingEnabled) {
         if (!task.equals(Task.STOP)) return RESTART;
         return fencingEnabled ? FENCE : BLOCK;

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/// How to run an operation of a resource, and what its failure leads to.
+/// The effective options of one operation of a resource, such as its timeout, its parameters and `on-fail`.
 ///
 /// Also covers operations without configuration, and the pseudo-actions of groups, clones and bundles.
 public final class OperationOptions {
@@ -53,7 +53,7 @@ public final class OperationOptions {
         return inventoryBuilder.operations().options(resource, task, interval, node);
     }
 
-    /// Only the instance attributes of the operation itself.
+    /// Returns only the instance attributes of the operation itself.
     public static Map<String, String> ownParameters(
             InventoryBuilder inventoryBuilder,
             Resource resource,
@@ -78,7 +78,7 @@ public final class OperationOptions {
         return Duration.ofMillis(Long.parseLong(meta.getOrDefault("timeout", "20000")));
     }
 
-    /// What a failure leads to.
+    /// Returns the response to a failure: `on-fail`, or its default.
     ///
     /// @param managed whether the cluster may act on the resource
     public OnFail onFail(boolean managed) {
@@ -96,7 +96,7 @@ public final class OperationOptions {
                                         : OnFail.withoutSetting(task, fencingEnabled)));
     }
 
-    /// Whether SBD would reset the host within seconds of a failure, whatever the plan makes of that failure.
+    /// Whether SBD would reset the host within seconds of a failure, however the plan handles that failure.
     public boolean failureResetsHost(ClusterOptions cluster) {
         return cluster.sbd() == Sbd.WATCHDOG_ONLY && onFail(true) == OnFail.FENCE;
     }
@@ -125,7 +125,7 @@ public final class OperationOptions {
         return task.equals(Task.MONITOR) && !interval.isRecurring();
     }
 
-    /// The role to recover to after a failure; STARTED means no particular one.
+    /// Returns the role to recover to after a failure; STARTED means no particular one.
     public Role roleAfter(OnFail strategy) {
         if (strategy == OnFail.STOP) return Role.STOPPED;
         if (strategy == OnFail.RESET_REMOTE && resource.options().reconnectInterval().isPresent())

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Instance attributes of a resource on a node: its own, then those of its ancestors.
+/// Resolves and caches the instance attributes of a resource on a node: its own, then those of its ancestors.
 ///
 /// The first result for a resource and node is kept, even if the node's attributes change later.
 final class Parameters {
@@ -48,7 +48,7 @@ final class Parameters {
         return table;
     }
 
-    /// For a resource that is still being created.
+    /// Resolves the instance attributes of a resource that is still being created.
     Map<String, String> withoutNode(ResourceDefinition definition, @Nullable Collective parent) {
         return evaluate(definition, parent, context);
     }

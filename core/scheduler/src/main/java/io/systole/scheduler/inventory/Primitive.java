@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/// A resource with its own agent: the only kind that actually runs on nodes.
+/// A primitive resource, such as a VM. It has its own agent, and is the only kind of resource that actually runs on nodes.
 public final class Primitive extends Resource {
     private final PrimitiveDefinition definition;
     private final AgentName agent;
@@ -62,7 +62,7 @@ public final class Primitive extends Resource {
         return agent.isRemoteConnection();
     }
 
-    /// `allow-migrate`; history may still forbid migration.
+    /// Whether `allow-migrate` permits live migration. The history may still forbid it.
     public boolean isMigratable() {
         return migratable;
     }
@@ -71,12 +71,12 @@ public final class Primitive extends Resource {
         return agent().isVm(migratable);
     }
 
-    /// `on-drain`, or its default.
+    /// Returns `on-drain`, or its default.
     public OnDrain onDrain() {
         return OnDrain.of(this, migratable);
     }
 
-    /// The capacity it needs, as written. For a primitive in a bundle it is counted for the container instead.
+    /// Returns the capacity it needs, as written. For a primitive in a bundle it is counted for the container instead.
     public Map<String, String> utilization() {
         return utilization;
     }
@@ -104,12 +104,12 @@ public final class Primitive extends Resource {
         return Optional.empty();
     }
 
-    /// The resource that contains it: the VM or container of a connection, or the one named by `container`.
+    /// Returns the resource that contains it: the VM or container of a connection, or the one named by `container`.
     public Optional<Primitive> launcher() {
         return Optional.ofNullable(launcher);
     }
 
-    /// The resources it contains.
+    /// Returns the resources whose [#launcher] this is.
     public List<Primitive> launched() {
         return Collections.unmodifiableList(launched);
     }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.inventory;
 
-/// What must be true before a resource may start (`requires`).
+/// The values of `requires`: the conditions that must hold before a resource may start.
 public enum Requires {
     NOTHING,
     QUORUM,

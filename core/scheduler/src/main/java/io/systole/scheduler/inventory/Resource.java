@@ -155,7 +155,7 @@ public abstract sealed class Resource permits Primitive, Collective {
         return meta("target-role").map(Role::parse).orElse(Role.UNKNOWN);
     }
 
-    /// Not part of an anonymous clone.
+    /// Whether the resource is not part of an anonymous clone.
     public boolean isUnique() {
         return options.unique;
     }
@@ -165,12 +165,12 @@ public abstract sealed class Resource permits Primitive, Collective {
         return instanceNumber;
     }
 
-    /// Known only from history, or an instance beyond `clone-max`.
+    /// Whether the resource is known only from a history, or is an instance beyond `clone-max`.
     public boolean isRemoved() {
         return removed;
     }
 
-    /// How many nodes existed when it was created. These are the nodes with a smaller index.
+    /// Returns how many nodes existed when the resource was created. These are the nodes with a smaller index.
     public int nodesAtCreation() {
         return nodesAtCreation;
     }
@@ -198,7 +198,7 @@ public abstract sealed class Resource permits Primitive, Collective {
         return topIncludingBundle() instanceof Bundle && parent != null;
     }
 
-    /// The resource itself, or the whole clone if its instances are anonymous. A ban of one instance applies to this
+    /// Returns the resource itself, or the whole clone if its instances are anonymous. A ban of one instance applies to this
     /// resource.
     public Resource uniqueOwner() {
         return isUnique() ? this : top();
@@ -226,7 +226,7 @@ public abstract sealed class Resource permits Primitive, Collective {
         for (Resource child : children()) child.forEachDownwards(action);
     }
 
-    /// 0 primitive, 1 group, 2 clone, 3 bundle. Pacemaker sorts resources by it.
+    /// Returns the rank by which Pacemaker sorts resources: 0 primitive, 1 group, 2 clone, 3 bundle.
     public abstract int kindRank();
 
     // Only for use while the inventory is being built.
@@ -248,19 +248,19 @@ public abstract sealed class Resource permits Primitive, Collective {
         return id;
     }
 
-    /// How people call it: the numbers of anonymous instances mean nothing to them.
+    /// Returns the name to show to users, which omits the number of an anonymous instance.
     public String plainName() {
         return isUnique() ? id : baseId();
     }
 
-    /// Itself, then its ancestors from the nearest on.
+    /// Returns this resource, then its ancestors from the nearest on.
     public List<Resource> lineage() {
         var lineage = new ArrayList<Resource>(3);
         for (Resource at = this; at != null; at = at.parent) lineage.add(at);
         return lineage;
     }
 
-    /// The primitives at or below it, depth first.
+    /// Returns the primitives at or below this resource, depth first.
     public List<Primitive> primitives() {
         var all = new ArrayList<Primitive>();
         forEachPrimitive(all::add);

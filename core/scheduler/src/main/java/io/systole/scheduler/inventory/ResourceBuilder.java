@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/// Creates resources from their definitions. Clones and bundles have their own builders.
+/// Creates the inventory's resources from their definitions in the CIB. Clones and bundles have their own builders.
 final class ResourceBuilder {
     /// Where in the tree a resource is created.
     ///
@@ -52,7 +52,7 @@ final class ResourceBuilder {
         this.bundles = new BundleBuilder(inventoryBuilder, this);
     }
 
-    /// Leaves out resources with an invalid definition.
+    /// Adds a top-level resource, unless its definition is invalid.
     void topLevel(ResourceDefinition definition) {
         Optional<? extends Resource> made =
                 switch (definition) {
@@ -167,7 +167,7 @@ final class ResourceBuilder {
                 || primitive.agent().supportsUniqueClones();
     }
 
-    /// For clones and bundles.
+    /// Returns the options of a clone or bundle.
     Resource.Options options(
             ResourceDefinition definition,
             @Nullable Collective parent,

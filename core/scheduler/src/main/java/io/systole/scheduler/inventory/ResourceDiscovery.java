@@ -1,6 +1,6 @@
 package io.systole.scheduler.inventory;
 
-/// Whether to probe for a resource on a node, in rising order of precedence.
+/// The values of `resource-discovery`, which decides whether a resource is probed on a node, in rising order of precedence.
 public enum ResourceDiscovery {
     ALWAYS,
     NEVER,

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the options that every kind of resource has from its meta-attributes.
+/// Reads a resource's [Resource.Options], such as priority and stickiness, from its meta-attributes.
 final class ResourceOptionsReader {
     private final ClusterOptions cluster;
     private final Parameters parameters;

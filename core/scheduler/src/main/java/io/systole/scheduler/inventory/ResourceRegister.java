@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The resources created so far: by index, by id, and as trees.
+/// Collects the resources while the inventory is being built: by index, by id, and as trees.
 final class ResourceRegister {
     private final List<Resource> all = new ArrayList<>();
     private final List<Resource> topLevel = new ArrayList<>();
@@ -45,12 +45,12 @@ final class ResourceRegister {
         return fenceDevice;
     }
 
-    /// In the order of creation. Ids are unique except for removed resources.
+    /// Returns the resources with this id in the order of creation. Ids are unique except for removed resources.
     List<Resource> named(String id) {
         return byId.getOrDefault(id, List.of());
     }
 
-    /// Parents before children, siblings and top-level resources in their own order.
+    /// Whether `a` comes before `b`: parents before children, siblings and top-level resources in their own order.
     boolean precedes(Resource a, Resource b) {
         var pathOfA = path(a);
         var pathOfB = path(b);

@@ -8,28 +8,27 @@ import io.systole.scheduler.inventory.Primitive;
 import java.util.List;
 import java.util.Optional;
 
-/// An additional check of a resource after live migration, configured by meta-attributes. Only the policy `continuity`
-/// uses it. What runs inside a VM may not have survived the migration, and `migrate_from` can't detect that.
+/// The settings of an extra monitor that runs after a live migration, and helpers that find its results in a history. A VM's
+/// service may not have survived the migration, and `migrate_from` can't detect that. Only the policy `continuity` uses it.
 ///
 /// | meta-attribute | default | meaning |
 /// |---|---|---|
 /// | `migration-check` | none | OCF check level of a monitor that runs once after each live migration |
 /// | `on-migration-check-fail` | `alert` | `alert`: the failure is reported and nothing is stopped; `restart`: the resource is recovered |
 ///
-/// The check is a `monitor` with the meta-attribute `migration_check`. Its result is distinguished from that of a probe
-/// by the step number ([StepNumber]). If it finds that nothing runs at all, that
-/// counts like the result of any other monitor.
+/// The operation is a `monitor` with the meta-attribute `migration_check`. Its result is distinguished from that of a probe by
+/// the step number ([StepNumber]). If it finds that nothing runs at all, that counts like the result of any other monitor.
 ///
-/// The check is also made if the resource only seems to have arrived, because it runs on the target and not on the
-/// source. A paused copy that was left behind by a failed migration gives the same answers when the resource later dies
-/// on the source, and nothing else reveals the difference.
+/// The monitor also runs if the resource only seems to have arrived, because it runs on the target and not on the source. A
+/// paused copy that was left behind by a failed migration gives the same answers when the resource later dies on the source, and
+/// nothing else reveals the difference.
 ///
 /// @param level greater than 0
 public record ArrivalMonitor(int level, Answer answer) {
-    /// The meta-attribute.
+    /// The meta-attribute that enables the monitor and sets its level.
     public static final String NAME = "migration-check";
 
-    /// What a failed check leads to.
+    /// The values of `on-migration-check-fail`.
     public enum Answer {
         ALERT,
         RESTART;
@@ -43,7 +42,7 @@ public record ArrivalMonitor(int level, Answer answer) {
         }
     }
 
-    /// Empty unless a level greater than 0 is set.
+    /// Returns empty unless a level greater than 0 is set.
     public static Optional<ArrivalMonitor> of(Primitive resource) {
         int level = (int) LenientParser.integer(resource.meta(NAME).orElse("")).orElse(0);
         return level > 0
@@ -51,7 +50,7 @@ public record ArrivalMonitor(int level, Answer answer) {
                 : Optional.empty();
     }
 
-    /// What a failed check of the resource leads to, even if checks are no longer configured.
+    /// Returns the response to a failure of the monitor, even if `migration-check` is no longer configured.
     public static Answer answerOf(Primitive resource) {
         return resource.meta("on-migration-check-fail")
                         .filter(Answer.RESTART.toString()::equalsIgnoreCase)
@@ -64,15 +63,15 @@ public record ArrivalMonitor(int level, Answer answer) {
         return entry.note() instanceof Note.ArrivalCheck;
     }
 
-    /// The entries without results of such checks.
+    /// Returns the entries without the results of arrival monitors.
     public static List<HistoryEntry> withoutResults(List<HistoryEntry> entries) {
         for (HistoryEntry entry : entries)
             if (isResult(entry)) return entries.stream().filter(it -> !isResult(it)).toList();
         return entries;
     }
 
-    /// Whether the resource has arrived on the node without a completed check since, for example because the transition
-    /// was interrupted.
+    /// Whether the resource has arrived on the node and no arrival monitor has completed since, for example because the
+    /// transition was interrupted.
     ///
     /// @param entries of one node, oldest first
     public static boolean isDue(List<HistoryEntry> entries) {

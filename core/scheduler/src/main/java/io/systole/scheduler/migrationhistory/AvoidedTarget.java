@@ -5,13 +5,13 @@ import io.systole.scheduler.inventory.Node;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A target that is avoided for some time because live migration of a resource to it has failed.
+/// A node that is avoided as a migration target for some time, because live migration of a resource to it has failed.
 ///
 /// @param failures number of failures in a row
 /// @param isOver   the time has passed, so the target may be tried again
 /// @param hasMigratedSince the resource has migrated to another node since the last of these failures
-/// @param wasRestarted it migrates with post-copy, and has been started again since
-/// @param lastFailure missing once an attempt to another target has replaced it
+/// @param wasRestarted the resource migrates with post-copy, and has been restarted since
+/// @param lastFailure the entry of the last failure; empty once an attempt to another target has replaced it
 public record AvoidedTarget(
         Node target,
         int failures,
@@ -22,7 +22,7 @@ public record AvoidedTarget(
         Optional<HistoryEntry> lastFailure,
         Optional<String> lastingError) {
 
-    /// What `systoled` has reported about the last of these failures.
+    /// Returns the error that `systoled` has reported for the last of these failures.
     public Optional<String> error() {
         return lastFailure
                 .filter(it -> it.report().isPresent())

@@ -4,9 +4,10 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.List;
 
-/// The VMs whose migration off a drained node an operator has cancelled. They stay until the drain is repeated.
+/// Reads the node attribute that lists the VMs whose migration off a drained node an operator has cancelled. These VMs stay until
+/// the drain is repeated.
 public final class CancelledMigrations {
-    /// A permanent attribute of the node: `web,db`.
+    /// The name of the permanent node attribute. Its value has the form `web,db`.
     public static final String ATTRIBUTE = "systole-cancelled";
 
     private CancelledMigrations() {}

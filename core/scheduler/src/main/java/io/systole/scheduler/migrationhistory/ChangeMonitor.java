@@ -7,25 +7,26 @@ import io.systole.model.StepNumber.Note;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.List;
 
-/// The monitor that asks a host once for a running resource with its changed parameters (`on-change=keep`).
+/// Recognizes the results of change monitors in a history. With `on-change=keep`, this one-time monitor replaces the restart
+/// after a parameter change: it tests whether the agent finds the resource running with the new parameters.
 ///
-/// Pacemaker's controller records it in the place of the start, with the new digest. A stop gets the parameters of the
-/// last start or probe that ended as expected. So the check expects "running": after any other answer the stop
-/// still reaches what was started.
+/// Pacemaker's controller records it in the place of the start, with the new digest. A stop gets the parameters of the last start
+/// or probe that ended as expected. So the monitor expects "running": after any other answer the stop still reaches what was
+/// started.
 public final class ChangeMonitor {
-    /// The meta-attribute of the step: the number of the question.
+    /// The step's meta-attribute that holds the number of the attempt.
     public static final String NAME = "change-check";
 
-    /// The same for each step of a resource that has not been started since its parameters changed.
+    /// The meta-attribute that marks each step of a resource that has not been started since its parameters changed.
     public static final String KEPT = "change-kept";
 
-    /// In the place of that number: the check only tells the host the parameters, and its answer decides nothing.
+    /// The attempt number of a monitor that only passes the parameters to the host. Its result decides nothing.
     public static final int REMINDER = 0;
 
     private ChangeMonitor() {}
 
-    /// Whether it has `on-change=keep`. No monitor shows that a fence device, a connection or a container of a bundle
-    /// fits its parameters.
+    /// Whether the resource has `on-change=keep` and can use it. No monitor shows that a fence device, a connection or a
+    /// container of a bundle fits its parameters.
     public static boolean isWantedFor(Primitive resource) {
         return resource.meta("on-change").filter("keep"::equalsIgnoreCase).isPresent()
                 && !resource.isFenceDevice()
@@ -33,7 +34,7 @@ public final class ChangeMonitor {
                 && !resource.isBundled();
     }
 
-    /// The number of the question that the entry answers; [#REMINDER] if it answers none.
+    /// Returns the number of the attempt whose result the entry is; [#REMINDER] if there is none.
     public static int question(HistoryEntry entry) {
         return entry.note() instanceof Note.ChangeCheck(int question) ? question : REMINDER;
     }
@@ -42,14 +43,15 @@ public final class ChangeMonitor {
         return entry.isProbe() && entry.note() instanceof Note.ChangeCheck;
     }
 
-    /// Whether any entry is the result of a check, or of its confirmation ([InconclusiveChange]).
+    /// Whether any entry is the result of a change monitor, or of its confirmation ([InconclusiveChange]).
     public static boolean isAmong(List<HistoryEntry> entries) {
         for (HistoryEntry entry : entries)
             if (entry.note() instanceof Note.ChangeCheck) return true;
         return false;
     }
 
-    /// A failed check stays as the last failure, also when a probe has replaced the restart that followed it.
+    /// Returns the entries without an outdated failure of a change monitor. That stays recorded as the last failure even when a
+    /// probe has replaced the restart that followed it.
     public static List<HistoryEntry> withoutOutdated(List<HistoryEntry> entries) {
         for (HistoryEntry entry : entries)
             if (entry.isLastFailure()
@@ -68,8 +70,8 @@ public final class ChangeMonitor {
                 && NodeReport.ofExitCode(entry) == ProbeAnswer.RUNS;
     }
 
-    /// Whether the host's last word is that it can't find the resource with its changed parameters. Only the restart that follows
-    /// shows whether anything still runs.
+    /// Whether the host's latest result is that the agent can't find the resource with its changed parameters. Only the restart
+    /// that follows shows whether anything still runs.
     ///
     /// @param entries of one node, oldest first
     public static boolean isDenied(List<HistoryEntry> entries) {

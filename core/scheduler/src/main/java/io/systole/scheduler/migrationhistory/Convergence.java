@@ -9,15 +9,16 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/// What may be done to a libvirt guest that changes its memory faster than it is copied. Only under `continuity`.
+/// The settings that help a live migration converge when a libvirt guest changes its memory faster than it is copied. Only the
+/// policy `continuity` uses them.
 ///
 /// @param throttles whether QEMU may slow down its CPUs (`migration-throttle`)
-/// @param maxPause  how long it may stand still at the end (`migration-max-pause`); zero leaves that to libvirt
+/// @param maxPause  how long the guest may be paused at the end (`migration-max-pause`); zero leaves that to libvirt
 public record Convergence(boolean throttles, Duration maxPause) {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
     private static final String AUTO_CONVERGE = "--auto-converge";
 
-    /// @param parameters those of the agent
+    /// @param parameters the agent's parameters
     public static Convergence of(Policy policy, Primitive vm, Map<String, String> parameters) {
         if (!policy.has(Behavior.CONVERGE_BUSY_GUESTS) || !isQemu(vm, parameters))
             return new Convergence(false, Duration.ZERO);
@@ -42,8 +43,8 @@ public record Convergence(boolean throttles, Duration maxPause) {
                 && (hypervisor.isEmpty() || hypervisor.startsWith("qemu"));
     }
 
-    /// The value of `migrate_options` for `migrate_to`, if it differs from the configured one. Other operations must not get it:
-    /// their parameters are compared with the configuration, and a difference restarts the VM.
+    /// Returns the value of `migrate_options` for `migrate_to`, if it differs from the configured one. Other operations must not
+    /// get it: their parameters are compared with the configuration, and a difference restarts the VM.
     public Optional<String> migrateOptions(Map<String, String> parameters) {
         String options = parameters.getOrDefault("migrate_options", "");
         return throttles && !options.contains(AUTO_CONVERGE)

@@ -20,18 +20,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The cases in which the answers of the two hosts must not be taken at their word. They come before [LocationDecision].
+/// Handles the cases in which the probe results of source and target mislead about where a VM runs after a migration.
+/// [UncertainMigrations] applies these rules before [LocationDecision].
 ///
 /// | finding | why the answers mislead | conclusion |
 /// |---|---|---|
 /// | `migrate_from` could not even look for the guest | that agent's probe says "not running", and its stop "done" | `Unseen` |
-/// | the failure of `migrate_from` is erased, the source is gone, and no host has seen the guest since | the same may be the case | `Unseen` |
-/// | no `migrate_from` was run, the target denies the guest, and no other host has it | the same may be the case | `AwaitingArrival` |
-/// | `migrate_to` was killed, and neither host denies the guest | libvirt may still be copying | `StillCopying` |
+/// | the failure of `migrate_from` is erased, the source is gone, and no host has seen the guest since | perhaps as above | `Unseen` |
+/// | no `migrate_from` was run, the target does not find the guest, and no other host has it | perhaps as above | `AwaitingArrival` |
+/// | `migrate_to` was killed, and neither host reports the guest absent | libvirt may still be copying | `StillCopying` |
 /// | the migration has failed, and the source is gone without an answer | the copy on the target may be incomplete | it is stopped |
 /// | a post-copy migration has failed after it may have begun, and the guest is on the source | it may be paused forever, without its memory | it is restarted |
 final class EvidenceRules {
-    /// The agent has refused its parameters or missed a file, before it looked at anything.
+    /// Exit codes of an agent that has rejected its parameters or missed a file before it looked for the guest.
     private static final Set<Integer> REFUSALS =
             Set.of(
                     ExitCode.INVALID_PARAMETER,
@@ -39,7 +40,7 @@ final class EvidenceRules {
                     ExitCode.NOT_INSTALLED,
                     ExitCode.NOT_CONFIGURED);
 
-    /// Without options that make it outlive its agent, a migration has ended so long after the agent.
+    /// The time within which a migration ends after its agent, unless options make it outlive the agent.
     private static final Duration MAX_SETTLING_TIME = Duration.ofSeconds(20);
 
     private static final long SHORTEST_PAUSE_SECONDS = 5;
@@ -69,7 +70,7 @@ final class EvidenceRules {
     private final List<NodeReport> reports;
     private final Transfer transfer;
 
-    /// @param reports those of all nodes
+    /// @param reports the reports of all nodes
     EvidenceRules(
             InventoryBuilder inventory,
             Primitive resource,
@@ -86,7 +87,7 @@ final class EvidenceRules {
         this.transfer = Transfer.of(inventory.parameters(resource, Optional.of(source.node())));
     }
 
-    /// Empty if the answers can be believed.
+    /// Returns the conclusion of the first rule that applies; empty if the probe results can be trusted.
     Optional<MigrationConclusion> conclusion() {
         if (resource.isConnection() || target.report().hasArrived()) return Optional.empty();
         return unseen().or(this::arrivalDue)
@@ -95,7 +96,7 @@ final class EvidenceRules {
                 .or(this::brokenPostCopy);
     }
 
-    /// The copy that must be stopped if the source never answers.
+    /// Returns the node whose copy must be stopped if the source never answers.
     Optional<Node> suspectCopy() {
         boolean isSuspect =
                 (attempt.isDenied() || mayHaveBrokenPostCopy()) && !target.report().hasServed();
@@ -116,8 +117,8 @@ final class EvidenceRules {
         return in(NOT_HERE, HERE, Gap.SIGHT_OF_TARGET, toProbe);
     }
 
-    /// The guest has left, and only the note in the target's probe still shows that `migrate_from` has failed. Without the source
-    /// it can't be repeated. A clean-up erases the note.
+    /// Whether the guest has left, and only the note in the target's probe still shows that `migrate_from` has failed. Without
+    /// the source it can't be repeated. A clean-up erases the note.
     private boolean hasLostArrival() {
         return source.report().lacksStop()
                 && !source.isReachable()
@@ -140,7 +141,7 @@ final class EvidenceRules {
         return in(HERE, HERE, Gap.ARRIVAL, List.of());
     }
 
-    /// Both hosts are probed again, the less often the longer it lasts.
+    /// Has both hosts probed again, at intervals that grow with the time since `migrate_to` ended.
     private Optional<MigrationConclusion> stillCopying() {
         boolean wasKilled = attempt.isDeparture() && attempt.hasFailed() && !attempt.isAnswered();
         if (!wasKilled || !source.mayHaveIt() || !target.mayHaveIt()) return Optional.empty();

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// A failed probe on a host where the resource was never started, or a failed stop after it had migrated away, while
-/// the resource is known to run on another host.
+/// Detects a failure that need not interrupt a resource which is known to run on another host: a failed probe on a host where it
+/// was never started, or a failed stop after it had migrated away.
 ///
 /// Pacemaker considers the resource active on both hosts and stops it on both. But a failed probe doesn't mean that the
 /// resource runs. So it keeps running where it is known to run. On the host of the failed probe it is stopped to be
@@ -38,7 +38,7 @@ public final class FailedProbe {
                         .anyMatch(other -> runsOn(status.entries(other, resource)));
     }
 
-    /// It migrated away, and only the stop that cleans up afterwards failed.
+    /// Whether the resource migrated away, and only the stop that cleans up afterwards failed.
     private static boolean hasLeftBefore(List<HistoryEntry> entries) {
         // A failure is recorded twice: as the last operation, and as the last failure.
         return latest(entries)

@@ -5,8 +5,9 @@ import io.systole.cib.status.HistoryOrder;
 import io.systole.model.Task;
 import java.util.List;
 
-/// A new DC replaces each history by the results that the node's controller remembers, and any DC replaces its own when a host
-/// joins. That erases the record of an operation that is still running. A probe on that node is queued behind it, so the result of the operation is recorded first.
+/// Detects whether a rewrite of a history may have erased the record of an operation that is still running. A new DC replaces
+/// each history by the results that the node's controller remembers, and any DC replaces its own when a host joins. A probe on
+/// that node is queued behind such an operation, so the operation's result is recorded first.
 public final class HiddenOperation {
     private HiddenOperation() {}
 
@@ -22,7 +23,8 @@ public final class HiddenOperation {
         return !entries.isEmpty();
     }
 
-    /// Whether that operation may be a `migrate_to`. Nothing leaves a node whose last probe or stop has left it without the resource.
+    /// Whether the hidden operation may be a `migrate_to`. Nothing leaves a node whose last probe or stop has left it without the
+    /// resource.
     public static boolean mayBeDeparture(List<HistoryEntry> entries) {
         if (!isPossible(entries)) return false;
         HistoryEntry last = HistoryOrder.sorted(entries).getLast();

@@ -16,14 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A [ChangeMonitor] has not found a VM, but its agent may not have looked. The VM is left as it is.
+/// The state of a VM whose parameters have changed, and which a [ChangeMonitor] has not found, although its agent may not have
+/// looked for it. The VM is left as it is.
 ///
 /// If its parameters are invalid or its file is missing, `VirtualDomain` answers a probe with "not running", and a recurring
-/// monitor with an error. So only "not running" from a recurring monitor, the confirmation, shows another guest. The
-/// confirmation has an interval of its own, so that it replaces no configured monitor. It keeps running, and so notices
-/// when the file appears.
+/// monitor with an error. So only "not running" from a recurring monitor, the confirmation, shows that the new parameters name
+/// another guest. The confirmation has an interval of its own, so that it replaces no configured monitor. It keeps running, and
+/// so notices when the file appears.
 ///
-/// @param question that of the check
+/// @param question the attempt number of the change monitor
 /// @param answer   the confirmation's result in words; empty before there is one
 public record InconclusiveChange(Stage stage, int question, String answer) {
     public static final Interval INTERVAL = new Interval(30_001);
@@ -33,7 +34,7 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
         UNCONFIRMED,
         /// The confirmation fails: a restart would stop the VM, and could not start it.
         REJECTED,
-        /// The confirmation has found the VM, so the check is to be repeated.
+        /// The confirmation has found the VM, so the change monitor is to be repeated.
         WITHDRAWN
     }
 
@@ -49,30 +50,31 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
                 || OperationOptions.of(
                                 inventory, resource, Task.MONITOR, INTERVAL, Optional.of(node))
                         .failureResetsHost(inventory.options())) return Optional.empty();
-        HistoryEntry check = once.getLast();
+        HistoryEntry changeResult = once.getLast();
         if (entries.stream().anyMatch(InconclusiveChange::isDeath)) return Optional.empty();
-        int question = ChangeMonitor.question(check);
+        int question = ChangeMonitor.question(changeResult);
         var confirmation =
                 HistoryOrder.newest(
-                        entries, it -> isConfirmation(it) && it.callId() > check.callId());
+                        entries, it -> isConfirmation(it) && it.callId() > changeResult.callId());
         if (confirmation.isEmpty())
             return Optional.of(new InconclusiveChange(Stage.UNCONFIRMED, question, ""));
         HistoryEntry result = confirmation.get();
         boolean isAnswered = result.status() == ExecutionStatus.DONE.code();
         if (isAnswered && result.exitCode() == ExitCode.NOT_RUNNING) return Optional.empty();
-        // The check's words name the parameter, while the monitor's say "considered stopped".
-        String words =
-                Stream.of(check, result)
+        // The change monitor's message names the parameter; the other says "considered stopped".
+        String message =
+                Stream.of(changeResult, result)
                         .flatMap(it -> it.attribute("exit-reason").stream())
                         .filter(it -> !it.isBlank())
                         .findFirst()
                         .orElse(isAnswered ? ExitCode.text(result.exitCode()) : "no answer");
         boolean runs = isAnswered && result.exitCode() == ExitCode.OK;
         return Optional.of(
-                new InconclusiveChange(runs ? Stage.WITHDRAWN : Stage.REJECTED, question, words));
+                new InconclusiveChange(runs ? Stage.WITHDRAWN : Stage.REJECTED, question, message));
     }
 
-    /// A configured monitor still has the former parameters, so it does look for the guest.
+    /// Whether a configured monitor has found the guest stopped. It still has the former parameters, so it does look for the
+    /// guest.
     private static boolean isDeath(HistoryEntry entry) {
         return isFailedMonitor(entry)
                 && !isConfirmation(entry)
@@ -83,12 +85,12 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
         return entry.isLastFailure() && entry.interval().isRecurring();
     }
 
-    /// Whether the host's next answer decides it.
+    /// Whether the host's next result resolves the doubt.
     public boolean endsByItself() {
         return stage != Stage.REJECTED;
     }
 
-    /// What the agent says, if it fails.
+    /// Returns the agent's message if the confirmation fails.
     public Optional<String> rejection() {
         return stage == Stage.REJECTED ? Optional.of(answer) : Optional.empty();
     }
@@ -97,8 +99,8 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
         return entry.interval().isRecurring() && entry.note() instanceof Note.ChangeCheck;
     }
 
-    /// The entries that show the state of the VM. In doubt the error or timeout of a monitor does not count: with these
-    /// parameters it could not be repeated.
+    /// Returns the entries that show the state of the VM. While it is in doubt, the error or timeout of a monitor does not count:
+    /// with these parameters it could not be repeated.
     public static List<HistoryEntry> counted(List<HistoryEntry> entries, boolean isInDoubt) {
         return entries.stream()
                 .filter(it -> !isConfirmation(it))

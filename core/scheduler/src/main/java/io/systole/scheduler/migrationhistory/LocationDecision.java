@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Decides where a resource is after an uncertain migration, based on the answers of the nodes.
+/// Decides where a resource runs after an uncertain migration, from the probe results of the source and the possible targets.
 ///
-/// @param source the node it was to leave; empty if that node no longer exists
+/// @param source the node that the resource was to leave; empty if that node no longer exists
 /// @param others the target, or every node that may be the target if it is unknown
 record LocationDecision(
         Optional<Node> source, ProbeAnswer atSource, Map<Node, ProbeAnswer> others) {
@@ -36,7 +36,7 @@ record LocationDecision(
 
     private static final Row AS_RECORDED = new Row(Optional.empty(), Optional.empty());
 
-    /// The decision table.
+    /// Looks up the row of the decision table for these two answers.
     static Row row(ProbeAnswer atSource, ProbeAnswer elsewhere, ArrivalEvidence arrival) {
         return switch (atSource) {
             case RUNS ->
@@ -51,9 +51,8 @@ record LocationDecision(
             case FAILED ->
                     switch (elsewhere) {
                         // If the agent has reported that the resource did not leave, a copy
-                        // elsewhere may be incomplete
-                        // although agents report it as running. The resource is then recovered on
-                        // its source.
+                        // elsewhere may be incomplete although agents report it as running. The
+                        // resource is then recovered on its source.
                         case RUNS ->
                                 arrival == ArrivalEvidence.DENIED
                                         ? Row.elsewhere(LEFTOVER)
@@ -84,7 +83,7 @@ record LocationDecision(
         };
     }
 
-    /// For a resource that may run only once, after all nodes have answered.
+    /// Decides for a resource that may run only once, after all nodes have answered.
     Map<Node, Place> ofSingleResource(ArrivalEvidence arrival) {
         var places = new LinkedHashMap<Node, Place>();
         row(atSource, clearestAnswer(), arrival)
@@ -125,7 +124,7 @@ record LocationDecision(
         return others.keySet().stream().filter(node -> others.get(node) == answer).findFirst();
     }
 
-    /// For clone instances, one on each node. Each node's own answer counts.
+    /// Decides for clone instances, one on each node. Each node's own answer counts.
     Map<Node, Place> ofInstances() {
         var places = new LinkedHashMap<Node, Place>();
         source.ifPresent(node -> place(places, node, atSource));

@@ -4,9 +4,9 @@ import io.systole.cib.status.RecordedMigration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The resource or clone instance whose migrations are examined.
+/// Identifies the resource or clone instance whose migrations [UncertainMigrations] examines.
 ///
-/// @param name  as in the histories
+/// @param name  its name in the histories
 /// @param hosts only migrations to or from these nodes concern it. Empty if it may run only once, so that all nodes
 ///              report on the same resource. An anonymous instance has one host, or two while it migrates between them
 /// @param removed it is no longer configured, so nodes without a history of it are never probed

@@ -24,7 +24,7 @@ import java.util.Optional;
 /// tried. A failed operation without this number counts as one failure. An attempt that `systoled` has aborted for other
 /// work, or on request, does not count.
 public record MigrationBackoff(OperationHistories status, InventoryBuilder inventoryBuilder) {
-    /// Targets to which the last migration has failed, in natural name order. The end of each pause is recorded as an
+    /// Returns the targets to which the last migration has failed, in natural name order. The end of each pause is recorded as an
     /// instant at which results may change.
     ///
     /// @param name the resource's name in the histories
@@ -81,7 +81,8 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
         return List.copyOf(failed);
     }
 
-    /// Its failed migration causes a restart. If that ended the backoff, the next failure and restart would follow at once.
+    /// A failed post-copy migration causes a restart. If that ended the backoff, the next failure and restart would follow at
+    /// once.
     private boolean isPostCopy(Primitive resource) {
         return Transfer.of(inventoryBuilder.parameters(resource, Optional.empty()))
                 == Transfer.POST_COPY;
@@ -103,7 +104,7 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
         return failures;
     }
 
-    /// Probes of the target that were made because a migration to it had failed.
+    /// Returns probes of the target that were made because a migration to it had failed.
     private List<HistoryEntry> failureProbes(Node target, String name) {
         var probes = new ArrayList<HistoryEntry>();
         for (HistoryEntry entry : status.entries(target.name().value(), name))

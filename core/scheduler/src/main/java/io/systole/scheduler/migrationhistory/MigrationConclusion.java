@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Where a resource is assumed to be after an uncertain migration.
+/// The conclusion about where a resource runs after an uncertain migration, with the evidence that is still missing.
 ///
 /// @param places      its state on each node; for a missing node its own history decides
 /// @param gap         what remains unknown
 /// @param toProbe     the nodes whose answers are due
 /// @param attempt     present if the gap is between two known nodes
-/// @param unconfirmed the node on which it is assumed to have arrived because it runs there and no longer on the source,
-///                    although no arrival was recorded and no check was made since. An incomplete copy would give the same
+/// @param unconfirmed the node on which it is assumed to have arrived because it runs there and no longer on the source, although
+///                    no arrival was recorded and no arrival monitor has run since. An incomplete copy would give the same
 ///                    answers
 /// @param suspectCopy the node on which it must be stopped if the source can't be probed after all
 /// @param isDamaged   it seems to run, but must be restarted
@@ -27,7 +27,7 @@ public record MigrationConclusion(
         Optional<Node> suspectCopy,
         boolean isDamaged) {
 
-    /// How the resource relates to one node.
+    /// The state of the resource on one node.
     public enum Place {
         /// It runs there, or is assumed to.
         HERE,
@@ -36,7 +36,7 @@ public record MigrationConclusion(
         LEFTOVER
     }
 
-    /// What the evidence lacks.
+    /// The kinds of missing evidence.
     public enum Gap {
         NONE,
         /// The answer to a probe, or the report of `systoled`.
@@ -53,7 +53,7 @@ public record MigrationConclusion(
         places = Collections.unmodifiableMap(new LinkedHashMap<>(places));
     }
 
-    /// The places are certain.
+    /// Creates a conclusion for which no evidence is missing.
     MigrationConclusion(Map<Node, Place> places) {
         this(
                 places,
@@ -74,7 +74,7 @@ public record MigrationConclusion(
         return Optional.ofNullable(places.get(node));
     }
 
-    /// The node where it is assumed to run.
+    /// Returns the node where the resource is assumed to run.
     public Optional<Node> likelyNode() {
         return places.entrySet().stream()
                 .filter(entry -> entry.getValue() == Place.HERE)

@@ -16,7 +16,7 @@ import java.util.Set;
 /// In Pacemaker every node reports on an instance of its own. An instance that has migrated then counts as an
 /// additional one, while the original instance still counts as running on the source.
 public record MigrationEndpoints(Policy policy, OperationHistories status) {
-    /// The other end of the node's only unfinished migration of a resource with this name.
+    /// Returns the other end of the node's only unfinished migration of a resource with this name.
     public Optional<String> otherEnd(String name, String node) {
         if (!policy.has(Behavior.MATCH_MIGRATION_HALVES)) return Optional.empty();
         Set<String> ends = new HashSet<>();

@@ -7,7 +7,7 @@ import io.systole.scheduler.inventory.Primitive;
 import java.time.Duration;
 import java.util.Optional;
 
-/// How live migration of a resource is retried, configured by meta-attributes. Only the policy `continuity` uses them.
+/// The meta-attributes that control how a failed live migration is retried. Only the policy `continuity` uses them.
 ///
 /// | meta-attribute | default | meaning |
 /// |---|---|---|
@@ -32,8 +32,8 @@ public record MigrationOptions(int attempts, Duration backOff, Duration longestB
                 time(resource, "migration-backoff-max").orElse(LONGEST));
     }
 
-    /// Whether `on-fail` of `migrate_to` or `migrate_from` asks for nothing special. (RESET_REMOTE is only the default for
-    /// connections.)
+    /// Whether `on-fail` of `migrate_to` or `migrate_from` leaves the handling of a failure to the policy. (RESET_REMOTE is only
+    /// the default for connections.)
     public static boolean leavesFailureToPolicy(OperationOptions operation) {
         return switch (operation.onFail(true)) {
             case IGNORE, RESTART, RESET_REMOTE -> true;

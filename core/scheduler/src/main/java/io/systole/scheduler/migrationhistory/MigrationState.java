@@ -8,9 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// How far the latest live migration of a resource has come. `docs/reference/migrations.md` has the diagram.
+/// The state of a resource's latest live migration. `MigrationStates` derives it from the histories, and the planner and the
+/// module `control` read it. `docs/reference/migrations.md` has the state diagram.
 ///
-/// Failed targets and leftover copies are no states: they occur beside any of them.
+/// Failed targets and leftover copies are not states, because they occur beside any of them.
 public sealed interface MigrationState {
 
     record None() implements MigrationState {}
@@ -25,7 +26,7 @@ public sealed interface MigrationState {
     /// take that for a half-done migration, so it requires no node.
     record ArrivingUnprobed(MigrationRoute ends, Instant since) implements MigrationState {}
 
-    /// It runs on the host, and has yet to be stopped where something of it may be left.
+    /// The resource runs on the host, and has yet to be stopped on the nodes that may have a leftover.
     ///
     /// @param hasMigrated false if only a failed probe points to the other nodes
     record Arrived(Node host, List<Node> leftovers, boolean hasMigrated) implements MigrationState {
@@ -33,7 +34,7 @@ public sealed interface MigrationState {
             leftovers = List.copyOf(leftovers);
         }
 
-        /// Why a resource with these leftovers must stay.
+        /// Explains why a resource with these leftovers must stay.
         public static String describe(List<Node> leftovers, boolean hasMigrated) {
             String nodes = NameList.and(leftovers);
             return hasMigrated
@@ -85,15 +86,15 @@ public sealed interface MigrationState {
         }
     }
 
-    /// It has left its source, but the agent on the target can't look for it, for example without the domain XML. It probably
-    /// runs there, and is blocked until an operator cleans it up.
+    /// The resource has left its source, but the agent on the target can't look for it, for example without the domain XML. It
+    /// probably runs there, and is blocked until an operator cleans it up.
     record Unseen(Node source, Node target, List<Node> toProbe) implements MigrationState {
         public Unseen {
             toProbe = List.copyOf(toProbe);
         }
     }
 
-    /// A hypervisor runs it where no agent has found it. It is neither started, stopped nor moved.
+    /// A hypervisor runs the VM where no agent has found it. It is neither started, stopped nor moved.
     ///
     /// @param host    where it counts as running: where the histories have it if it is healthy there, else where it is reported
     /// @param toProbe the hosts whose agents may end the doubt now
@@ -104,7 +105,7 @@ public sealed interface MigrationState {
             toProbe = List.copyOf(toProbe);
         }
 
-        /// What to add to "running".
+        /// Returns a short phrase that follows "running" in the status.
         public String brief() {
             var others = reporters().stream().filter(it -> it != host).toList();
             return others.isEmpty()
@@ -117,10 +118,10 @@ public sealed interface MigrationState {
         }
     }
 
-    /// Too many attempts have failed. It stays on the host until a target may be tried again.
+    /// Too many attempts have failed. The resource stays on the host until a target may be tried again.
     record GivenUp(Node host) implements MigrationState {}
 
-    /// Where the resource is, or will be before anything else can happen to it.
+    /// Returns the node where the resource is, or will be before anything else can happen to it.
     default Optional<Node> node() {
         return switch (this) {
             case None _, ArrivingUnprobed _ -> Optional.empty();
@@ -136,7 +137,7 @@ public sealed interface MigrationState {
         };
     }
 
-    /// The ends of a migration that is under way.
+    /// Returns the source and target of a migration that is under way.
     default Optional<MigrationRoute> route() {
         return switch (this) {
             case Copying it ->
@@ -152,7 +153,7 @@ public sealed interface MigrationState {
         };
     }
 
-    /// When the migration that is under way began.
+    /// Returns when the migration that is under way began.
     default Optional<Instant> began() {
         return switch (this) {
             case Copying it -> Optional.of(it.since());
@@ -179,7 +180,7 @@ public sealed interface MigrationState {
         };
     }
 
-    /// Whether an agent may deny the guest that runs beside it. Only an operator ends such a doubt.
+    /// Whether an agent may report "not running" for a guest that runs on its host. Only an operator can resolve this.
     default boolean isOutOfSight() {
         return this instanceof Unseen || this instanceof Stray;
     }
@@ -188,12 +189,12 @@ public sealed interface MigrationState {
         return this instanceof Stray it && it.reporters().contains(node);
     }
 
-    /// Whether it can't move, because it is in doubt or has used up its attempts.
+    /// Whether the resource can't move, because it is in doubt or has used up its attempts.
     default boolean isWaiting() {
         return isInDoubt() || this instanceof GivenUp;
     }
 
-    /// The nodes on which it may run while it is in doubt, apart from [#node].
+    /// Returns the nodes on which the resource may run while it is in doubt, apart from [#node].
     default List<Node> possibleNodes() {
         return switch (this) {
             case StillCopying it -> List.of(it.source(), it.target());
@@ -208,11 +209,12 @@ public sealed interface MigrationState {
         return toProbe().stream().anyMatch(it -> it.name().equals(host));
     }
 
+    /// Returns the nodes on which the resource must be probed.
     default List<Node> toProbe() {
         return List.of();
     }
 
-    /// Why the resource must be on [#node].
+    /// Explains why the resource must be on [#node].
     default String describe() {
         return switch (this) {
             case None _ -> "it is not migrating";

@@ -4,12 +4,12 @@ import io.systole.scheduler.inventory.Node;
 import java.util.List;
 import java.util.Optional;
 
-/// All that follows from the live migrations of one resource.
+/// The [MigrationState] of one resource, together with its leftovers and the targets to which migration has failed.
 ///
 /// @param leftovers     nodes where it does not run, but must still be stopped
 /// @param decidesNode   the state decides its node for now, wherever it is preferred
 /// @param failedTargets targets to which live migration has failed, and until when each is avoided
-/// @param uncheckedOn   the node where it seems to have arrived live without a check since
+/// @param uncheckedOn   the node where it seems to have arrived live with no [ArrivalMonitor] since
 public record MigrationStatus(
         MigrationState state,
         List<Node> leftovers,
@@ -21,21 +21,21 @@ public record MigrationStatus(
         leftovers = List.copyOf(leftovers);
     }
 
-    /// Targets to which live migration isn't tried for some time.
+    /// Returns targets to which live migration isn't tried for some time.
     public List<AvoidedTarget> avoided() {
         return failedTargets.isEmpty()
                 ? failedTargets
                 : failedTargets.stream().filter(it -> !it.isOver()).toList();
     }
 
-    /// How many live migrations to the node have failed in a row.
+    /// Returns how many live migrations to the node have failed in a row.
     public int failures(Node target) {
         for (AvoidedTarget failed : failedTargets)
             if (failed.target() == target) return failed.failures();
         return 0;
     }
 
-    /// The same plus the failures to other nodes since its last successful migration.
+    /// Returns the consecutive failures to this target, plus those to other nodes since the last successful migration.
     public int failuresInARow(Node target) {
         return failedTargets.stream()
                 .filter(it -> it.target() == target || !it.hasMigratedSince())

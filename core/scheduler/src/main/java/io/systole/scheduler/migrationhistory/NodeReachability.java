@@ -1,6 +1,6 @@
 package io.systole.scheduler.migrationhistory;
 
-/// Whether a node can be probed.
+/// Says whether a node can be probed for a resource after an uncertain migration.
 public enum NodeReachability {
     /// It is up.
     REACHABLE,

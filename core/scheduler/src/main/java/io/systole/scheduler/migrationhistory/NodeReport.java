@@ -10,7 +10,7 @@ import io.systole.model.Task;
 import java.util.List;
 import java.util.Optional;
 
-/// What one node has recorded of a resource after a migration attempt.
+/// Interprets the history entries that one node has recorded for a resource since a migration attempt.
 final class NodeReport {
     private final RecordedMigration attempt;
     private final String host;
@@ -46,14 +46,15 @@ final class NodeReport {
         return attempt.goesTo(host) && attempt.hasArrival(entry);
     }
 
-    /// Whether it has certainly arrived there, even if the departure failed.
+    /// Whether the resource has certainly arrived on the node, even if `migrate_to` failed.
     boolean hasArrived() {
         for (HistoryEntry entry : entries)
             if (isArrival(entry) && entry.succeeded() && isLater(entry)) return true;
         return false;
     }
 
-    /// Whether it seems to run there, although no arrival was recorded and no check has completed since.
+    /// Whether the resource seems to run on the node, although no arrival was recorded and no [ArrivalMonitor] has completed
+    /// since.
     boolean isUnconfirmedArrival() {
         return answer() == ProbeAnswer.RUNS
                 && !hasArrived()
@@ -76,7 +77,7 @@ final class NodeReport {
                 .anyMatch(it -> isAnswer(it) || (isStart(it) && it.isCompleted() && isLater(it)));
     }
 
-    /// Whether it has been monitored there since, or checked with changed parameters. Neither is done to a leftover copy.
+    /// Whether a recurring monitor or a [ChangeMonitor] has answered on the node since. Neither runs for a leftover copy.
     boolean hasServed() {
         return entries.stream()
                 .filter(it -> it.interval().isRecurring() || ChangeMonitor.isResult(it))
@@ -89,28 +90,28 @@ final class NodeReport {
                 .orElseGet(() -> hasArrived() ? ProbeAnswer.RUNS : ProbeAnswer.OPEN);
     }
 
-    /// When it last answered, in epoch seconds; 0 if it has not.
+    /// Returns when the node last answered, in epoch seconds; 0 if it has not.
     long answeredAt() {
         return HistoryOrder.newest(entries, this::isAnswer)
                 .map(HistoryEntry::lastChange)
                 .orElse(0L);
     }
 
-    /// It has sent the resource away, and has not run the stop that ends a migration.
+    /// Whether the node has sent the resource away, and has not run the stop that ends a migration.
     boolean lacksStop() {
         return ownEntry.filter(it -> it.task().equals(Task.MIGRATE_TO) && it.succeeded())
                         .isPresent()
                 && !hasStopped();
     }
 
-    /// All that it has recorded since are probes that did not find the resource.
+    /// Whether the node has since recorded only probes that did not find the resource.
     boolean hasNeverSeenIt() {
         return entries.stream()
                 .filter(it -> it.isCompleted() && isLater(it))
                 .allMatch(it -> it.isProbe() && meaning(it) == ProbeAnswer.ABSENT);
     }
 
-    /// It was probed because a migration to it had failed, but has no record of that failure.
+    /// Whether the node was probed because a migration to it had failed, but has no record of that failure.
     boolean hasLostFailure() {
         return entries.stream().noneMatch(it -> isArrival(it) && isLater(it))
                 && entries.stream()
@@ -135,7 +136,8 @@ final class NodeReport {
             return entry.succeeded() ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
         // Whatever it answers, what was started with the former parameters still runs.
         if (ChangeMonitor.isResult(entry)) return ProbeAnswer.RUNS;
-        // A failed check has replaced the probe that found it, and describes only its service.
+        // A failed arrival monitor has replaced the probe that found the VM, and describes only its
+        // service.
         return ArrivalMonitor.isResult(entry) && entry.exitCode() != ExitCode.NOT_RUNNING
                 ? ProbeAnswer.RUNS
                 : ofExitCode(entry);

@@ -1,6 +1,6 @@
 package io.systole.scheduler.migrationhistory;
 
-/// What a node has reported of a resource since an uncertain migration.
+/// The state of a resource on one node, according to the results that the node has recorded since an uncertain migration.
 enum ProbeAnswer {
     RUNS,
     ABSENT,

@@ -6,7 +6,7 @@ import io.systole.scheduler.inventory.Primitive;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A VM has been started, and the check of its service has not passed yet.
+/// The wait for the service of a VM that has been started, but whose service check has not passed yet.
 ///
 /// The script `check-guest` keeps a transient attribute of the VM's host for that long. Its value is `until` in epoch seconds.
 ///
@@ -19,7 +19,7 @@ public record ServiceWait(String resource, NodeName host, Instant until) {
         return "#systole-starting-" + resource;
     }
 
-    /// @param host on which the VM runs
+    /// @param host the node on which the VM runs
     public static Optional<ServiceWait> of(Primitive vm, Node host, Instant now) {
         return host.attribute(attribute(vm.id()))
                 .filter(it -> it.matches("\\d{1,12}"))
@@ -28,7 +28,7 @@ public record ServiceWait(String resource, NodeName host, Instant until) {
                 .map(until -> new ServiceWait(vm.id(), host.name(), until));
     }
 
-    /// `the service of db, until 2026-01-05T08:02:00Z at the latest`
+    /// Returns a phrase such as `the service of db, until 2026-01-05T08:02:00Z at the latest`
     public String describe() {
         return "the service of %s, until %s at the latest".formatted(resource, until);
     }

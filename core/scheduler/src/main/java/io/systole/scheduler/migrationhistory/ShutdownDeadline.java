@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 
-/// The time that migrations have to leave a node that shuts down.
+/// The deadline by which migrations must have left a node that shuts down.
 ///
 /// After `shutdown-escalation`, 20 minutes by default, the node's controller exits, and the node is fenced with all that it still
 /// runs. The deadline is at half of that time. The last quarter is kept for stopping what could not migrate.
@@ -40,12 +40,13 @@ public record ShutdownDeadline(Instant requested, Duration escalation) {
         return requested.plus(escalation.dividedBy(2));
     }
 
-    /// From then on a failed migration is not repeated.
+    /// Returns the instant from which a failed migration is not repeated.
     public Instant lastRetry() {
         return at().minus(SHORTEST_ATTEMPT);
     }
 
-    /// Shortens the timeout of an attempt. A first one may use the third quarter, too.
+    /// Shortens the timeout of a migration to fit the deadline. A first attempt may also use the third quarter of the escalation
+    /// time.
     public Duration limit(Duration timeout, Instant begin, boolean isRetry) {
         // The controller would have exited by now, so the attribute's time means nothing.
         if (begin.isAfter(requested.plus(escalation))) return timeout;

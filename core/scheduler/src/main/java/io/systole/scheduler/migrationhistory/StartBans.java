@@ -8,10 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Where a VM must not be started, because it would not come back with its data. A running guest is not concerned.
+/// The nodes on which a VM must not be started, because it would not come back with its data. A running guest is not affected.
 ///
-/// @param disks if there is one, the VM starts nowhere
-/// @param hosts those that lack the current version of its definition
+/// @param disks its outdated disks; if there is one, the VM starts nowhere
+/// @param hosts the hosts that lack the current version of its definition
 public record StartBans(List<OutdatedDisk> disks, Map<Node, HostFact.Unfit> hosts) {
     public static final StartBans NONE = new StartBans(List.of(), Map.of());
 

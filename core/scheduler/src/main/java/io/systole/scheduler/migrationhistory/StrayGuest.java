@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A VM that a hypervisor runs outside the cluster's control, in words.
+/// Describes to an operator a stray guest: a VM that a hypervisor runs outside the cluster's control.
 ///
-/// @param hosts    those that report it
+/// @param hosts    the hosts that report it
 /// @param recorded another host on which the cluster has it as running, if only one reports it
 /// @param isHidden the agent on one of the hosts can't find it
 /// @param stop     the command that ends a copy at once, on its host
@@ -28,7 +28,7 @@ public record StrayGuest(
         return hosts.size() > 1 || recorded.isPresent();
     }
 
-    /// A clause without its subject.
+    /// Returns the problem as a clause without a subject, such as "runs twice, on kvm1 and kvm2".
     public String finding() {
         if (hosts.size() > 1) return "runs twice, on " + NameList.and(hosts);
         if (recorded.isPresent())
@@ -39,7 +39,7 @@ public record StrayGuest(
                 : "runs on %s, where the cluster has not started it".formatted(hosts.getFirst());
     }
 
-    /// The next step, in lower case and without a full stop.
+    /// Returns the next step, in lower case and without a full stop.
     public String remedy() {
         if (runsTwice())
             return "end the wrong copy at once, with `%s` on its host: two can ruin its disks"
@@ -50,7 +50,7 @@ public record StrayGuest(
                         .formatted(hosts.getFirst(), resource);
     }
 
-    /// The remedy as a sentence.
+    /// Returns the remedy as a sentence.
     public String advice() {
         return doubt().advice();
     }

@@ -2,7 +2,7 @@ package io.systole.scheduler.migrationhistory;
 
 import java.util.Map;
 
-/// How libvirt copies a VM, according to the parameter `migrate_options`.
+/// The mode in which libvirt migrates a VM, according to the agent's parameter `migrate_options`.
 public enum Transfer {
     /// `virsh` drives the migration, which ends when the agent is killed.
     MANAGED,

@@ -5,7 +5,7 @@ import io.systole.model.Policy;
 import io.systole.scheduler.inventory.Primitive;
 import java.time.Duration;
 
-/// The timeout of `migrate_to` and `migrate_from`.
+/// Computes the timeout of `migrate_to` and `migrate_from`.
 ///
 /// Pacemaker takes the configured one, 20 s by default. Under `continuity` a VM gets at least a minute, and on top of it a
 /// second for every 32 MiB of its memory (`memory` in its utilization, in MiB). A longer configured timeout counts. The

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 /// | not running | not running | it is started again |
 /// | failed | runs | if the agent had reported that it did not leave, the copy is stopped and the resource is recovered on the source; otherwise it has migrated |
 ///
-/// [EvidenceRules] has the exceptions. For a lost host that is about to be fenced, the worst is assumed. If the entry doesn't name both nodes, all nodes
-/// are probed, and the one that recorded the entry counts as the source.
+/// [EvidenceRules] has the exceptions. For a lost host that is about to be fenced, the worst is assumed. If the entry doesn't
+/// name both nodes, all nodes are probed, and the one that recorded the entry counts as the source.
 public final class UncertainMigrations {
     private final OperationHistories status;
     private final InventoryBuilder inventoryBuilder;
@@ -50,8 +50,8 @@ public final class UncertainMigrations {
         this.reachability = reachability;
     }
 
-    /// The outcome of the latest uncertain migration, unless a later operation has settled it. The result stays the
-    /// same while histories are being read.
+    /// Returns the outcome of the latest uncertain migration, unless a later operation has settled it. The result stays the same
+    /// while histories are being read.
     public Optional<MigrationConclusion> of(MigratedResource subject, Primitive resource) {
         if (status.migrations(subject.name()).isEmpty()) return Optional.empty();
         return outcomes.computeIfAbsent(subject, _ -> find(subject, resource));
@@ -65,8 +65,8 @@ public final class UncertainMigrations {
                 .anyMatch(it -> it.hasFailed() || (hasLeft(it) && isOver(it, subject)));
     }
 
-    /// The ends of an uncertain migration that have left the cluster while the resource may have been there. A node that is lost
-    /// during its shutdown looks as if it had left in good order.
+    /// Returns the ends of an uncertain migration that have left the cluster while the resource may have been there. A node that
+    /// is lost during its shutdown looks as if it had left in good order.
     public List<Node> vanishedEnds(MigratedResource subject) {
         var ends = new ArrayList<Node>();
         for (RecordedMigration attempt : status.migrations(subject.name()))
@@ -90,7 +90,7 @@ public final class UncertainMigrations {
         return attempt.isDeparture() && attempt.namesBothNodes() && attempt.entry().succeeded();
     }
 
-    /// Whether it runs on one end of a half-finished migration, according to a later report there; empty if there is
+    /// Whether the resource runs on one end of a half-finished migration, according to a later report there; empty if there is
     /// none.
     public Optional<Boolean> runsOn(MigratedResource subject, Node end, Node source, Node target) {
         return status.migrations(subject.name()).stream()
@@ -141,8 +141,8 @@ public final class UncertainMigrations {
         return latest == null ? migratedOn(attempts, subject) : decide(latest, subject, resource);
     }
 
-    /// The resource left the source, its arrival is not on record as a success, but it has migrated on or was started since.
-    /// So no node needs to be probed. What may be left on the source is stopped.
+    /// Handles a resource that left the source without a successful arrival on record, but has migrated on or was started since.
+    /// No node needs to be probed. What may be left on the source is stopped.
     private Optional<MigrationConclusion> migratedOn(
             List<RecordedMigration> attempts, MigratedResource subject) {
         return attempts.stream()
@@ -164,7 +164,7 @@ public final class UncertainMigrations {
                         || nodeReport(departure, target, subject).hasNewerResult());
     }
 
-    /// Both ends are gone, the target with its history. A third host has recorded a later arrival from there.
+    /// Whether both ends are gone, the target with its history, and a third host has recorded a later arrival from that target.
     private boolean hasArrivedFromTarget(
             RecordedMigration departure,
             List<RecordedMigration> attempts,
@@ -182,8 +182,8 @@ public final class UncertainMigrations {
                                 HistoryOrder.compareAcrossNodes(it.entry(), departure.entry()) > 0);
     }
 
-    /// It has arrived, and what is left on the source is being stopped right now. That is not a second place where it
-    /// runs.
+    /// Whether the resource has arrived, and what is left on the source is being stopped right now. That is not a second place
+    /// where it runs.
     private boolean isBeingCleanedUp(RecordedMigration attempt, MigratedResource subject) {
         if (!hasLeft(attempt)) return false;
         String source = attempt.source();
@@ -198,8 +198,8 @@ public final class UncertainMigrations {
         return there.hasArrived() && !there.isSettled() && there.answer() == ProbeAnswer.RUNS;
     }
 
-    /// It is leaving the source right now, as ordered by a DC that is gone, and the target was probed since. Agents
-    /// report the copy there as running although it is still paused.
+    /// Whether the resource is leaving the source right now, as ordered by a DC that is gone, and the target was probed since.
+    /// Agents report the copy there as running although it is still paused.
     private boolean isArriving(RecordedMigration attempt, MigratedResource subject) {
         return attempt.isDeparture()
                 && attempt.namesBothNodes()
@@ -238,7 +238,7 @@ public final class UncertainMigrations {
                         || answer(attempt, source, subject) == ProbeAnswer.ABSENT);
     }
 
-    /// The entry doesn't say which nodes to probe, and the node that recorded it is down.
+    /// Whether the entry doesn't say which nodes to probe, and the node that recorded it is down.
     private boolean isUntraceable(RecordedMigration attempt) {
         return !attempt.namesBothNodes() && reachOf(attempt.host()) == NodeReachability.DOWN;
     }
@@ -250,8 +250,8 @@ public final class UncertainMigrations {
                         .anyMatch(node -> nodeReport(attempt, node, subject).isSettled());
     }
 
-    /// It was found running on a third host since, it has left the source, and the target is down, or has no history of
-    /// it and is probed anyway.
+    /// Whether the resource was found running on a third host since, it has left the source, and the target is down, or has no
+    /// history of it and is probed anyway.
     private boolean runsElsewhere(RecordedMigration attempt, MigratedResource subject) {
         if (!subject.isSingle() || !attempt.namesBothNodes()) return false;
         String target = attempt.target();
@@ -308,8 +308,8 @@ public final class UncertainMigrations {
                                 ? decision.ofSingleResource(arrival(attempt, subject))
                                 : decision.ofInstances();
         if (places.isEmpty() && nodesToProbe.isEmpty()) return Optional.empty();
-        // Until that stop Pacemaker's library sees it on the source, and SBD would reset that host
-        // at its shutdown.
+        // Without its stop, Pacemaker's library sees the resource on the source, and SBD would
+        // reset that host at its shutdown.
         boolean lacksStop =
                 nodesToProbe.isEmpty()
                         && subject.isSingle()
@@ -377,7 +377,7 @@ public final class UncertainMigrations {
         return attempt.isDenied() ? ArrivalEvidence.DENIED : ArrivalEvidence.UNKNOWN;
     }
 
-    /// Where it may be apart from the source: the target, or any other node if the target is unknown.
+    /// Returns where the resource may be apart from the source: the target, or any other node if the target is unknown.
     private List<Node> others(RecordedMigration attempt, MigratedResource subject) {
         if (attempt.namesBothNodes())
             return inventoryBuilder.node(attempt.target()).stream().toList();

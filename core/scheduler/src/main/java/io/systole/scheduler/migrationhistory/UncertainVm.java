@@ -3,7 +3,7 @@ package io.systole.scheduler.migrationhistory;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
-/// A VM that is left alone because it is unclear where or whether it runs, and that may need an operator.
+/// Describes to an operator a VM that is in doubt: the scheduler leaves it alone because it is unclear where or whether it runs.
 ///
 /// @param node      where it probably runs
 /// @param source    another host that has a part of the evidence, such as the one that it has left
@@ -33,27 +33,27 @@ public record UncertainVm(
         HARMLESS
     }
 
-    /// Whether it keeps the host from being drained.
+    /// Whether the VM keeps the host from being drained.
     public boolean concerns(NodeName host) {
         return node.equals(host) || source.equals(Optional.of(host));
     }
 
-    /// The fact with its cause.
+    /// Returns the fact with its cause.
     public String because() {
         return fact + cause.map(" (%s)"::formatted).orElse("");
     }
 
-    /// The remedy as a sentence.
+    /// Returns the remedy as a sentence.
     public String advice() {
         return Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1) + ".";
     }
 
-    /// The resource, the fact and the next step, as sentences.
+    /// Returns the resource, the fact and the next step, as sentences.
     public String describe() {
         return "%s is in doubt: %s. %s".formatted(resource, because(), advice());
     }
 
-    /// Why a clean-up needs consent, as sentences.
+    /// Explains why a clean-up needs consent, as sentences.
     public Optional<String> cleanUpRisk() {
         String risk =
                 switch (cleanUp) {

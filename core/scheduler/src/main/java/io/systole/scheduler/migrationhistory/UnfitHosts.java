@@ -9,12 +9,12 @@ import java.util.Map;
 
 /// The hosts that have reported that they can't run a VM. They come last for a start, unless the [StartBans] exclude them.
 ///
-/// @param areExcluded it must not migrate there either. False if it would be stopped instead, because its host can't wait
+/// @param areExcluded the VM must not migrate there either. False if it would be stopped instead, because its host can't wait
 public record UnfitHosts(
         Map<Node, List<HostFact.Unfit>> defects, boolean areExcluded, StartBans startBans) {
     public static final UnfitHosts NONE = new UnfitHosts(Map.of(), false, StartBans.NONE);
 
-    /// A permanent attribute of a node: the VMs that may leave it for an unfit host, as `web,db`.
+    /// The permanent node attribute that lists the VMs that may leave the node for an unfit host, as `web,db`.
     public static final String FORCED = "systole-forced";
 
     public UnfitHosts {
@@ -29,7 +29,7 @@ public record UnfitHosts(
         return areExcluded && include(node);
     }
 
-    /// The first defect of an unfit host, as a clause.
+    /// Returns the first defect of an unfit host, as a clause.
     ///
     /// @param where such as "there" or "on kvm4"
     public String describe(Node node, String where) {

@@ -1,10 +1,11 @@
 package io.systole.scheduler.migrationhistory;
 
-/// Work that ends an outage, comes before its end, or has a deadline. Voluntary migrations give way to it.
+/// Cluster work that takes precedence over voluntary migrations, because it ends an outage, must come before the end of one, or
+/// has a deadline.
 public sealed interface UrgentWork {
     record Fencing(String subject) implements UrgentWork {}
 
-    /// The host has a deadline.
+    /// The shutdown of a host, which has a deadline.
     record Shutdown(String subject) implements UrgentWork {}
 
     record Recovery(String subject) implements UrgentWork {}
@@ -12,13 +13,13 @@ public sealed interface UrgentWork {
     /// A monitor has failed, and is repeated before the resource is recovered.
     record RepeatedMonitor(String subject) implements UrgentWork {}
 
-    /// Its migration has failed, and probes must show whether it still runs.
+    /// A resource's migration has failed, and probes must show whether it still runs.
     record Probes(String subject) implements UrgentWork {}
 
-    /// The host or the resource.
+    /// Returns the name of the host or resource.
     String subject();
 
-    /// As part of a sentence.
+    /// Returns a noun phrase such as "the fencing of kvm1".
     default String describe() {
         return switch (this) {
             case Fencing(var host) -> "the fencing of " + host;

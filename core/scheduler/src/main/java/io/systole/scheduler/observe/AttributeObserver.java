@@ -55,7 +55,7 @@ final class AttributeObserver {
                 .orElse("");
     }
 
-    /// The value of the attribute if all hosts answer, provided that a `ping` resource on the node maintains it.
+    /// Returns the value of the attribute if all hosts answer, provided that a `ping` resource on the node maintains it.
     private Optional<Long> expected(Node node, String attribute) {
         for (Primitive primitive : situation.runningOn(node)) {
             String type = primitive.agent().type();

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Describes clones. Instances without special features are grouped by state, the others are listed individually.
+/// Builds the displayed status of a clone. Instances without special features are grouped by state, the others are listed
+/// individually.
 final class CloneObserver {
     private final Situation situation;
     private final ResourceObserver observer;
@@ -105,7 +106,7 @@ final class CloneObserver {
         return targetRole(clone) == Role.UNPROMOTED ? "Unpromoted (target-role)" : "Unpromoted";
     }
 
-    /// The clone's target role, otherwise that of the cloned resource.
+    /// Returns the clone's target role, otherwise that of the cloned resource.
     private static Role targetRole(Clone clone) {
         var role = clone.targetRole();
         return role == Role.UNKNOWN ? clone.children().getFirst().targetRole() : role;
@@ -128,7 +129,7 @@ final class CloneObserver {
                 .toList();
     }
 
-    /// Nodes where instances could run. In a symmetric cluster these are all nodes that existed when the clone was
+    /// Returns the nodes where instances could run. In a symmetric cluster these are all nodes that existed when the clone was
     /// configured, otherwise those that history mentions.
     private Collection<Node> possibleNodes(Clone clone) {
         var inventory = situation.inventory();

@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The configured primitives, with their options as the scheduler resolves them. Lists are in document order.
+/// Lists the configured primitives for commands and diagnostics, with their options as the scheduler resolves them. Lists are in
+/// CIB order.
 public final class ConfiguredResources {
     private final ResourceTree tree;
 
-    /// Of a cloned one, its first instance.
+    /// The primitives by configured id. A cloned primitive is represented by its first instance.
     private final Map<String, Primitive> primitives = new HashMap<>();
 
     private final Set<String> single;
@@ -26,18 +27,18 @@ public final class ConfiguredResources {
             if (resource instanceof Primitive it) primitives.putIfAbsent(it.baseId(), it);
     }
 
-    /// The primitives of which one copy runs, without fence devices.
+    /// Returns the primitives of which one copy runs, without fence devices.
     public Set<String> single() {
         return single;
     }
 
-    /// The VMs among [#single]; if there are none, all of those.
+    /// Returns the VMs among [#single], or all of [#single] if none is a VM.
     public List<String> machines() {
         List<String> vms = single().stream().filter(this::isVm).toList();
         return vms.isEmpty() ? List.copyOf(single()) : vms;
     }
 
-    /// Those of [#single], then the cloned ones.
+    /// Returns the primitives of [#single], then the cloned ones.
     public List<String> all() {
         return Stream.concat(single().stream(), tree.primitives(tree::isCloned).stream()).toList();
     }
@@ -51,7 +52,7 @@ public final class ConfiguredResources {
         return primitive(name).filter(Primitive::isVm).isPresent();
     }
 
-    /// The capacity that a primitive needs, as written.
+    /// Returns the capacity that a primitive needs, as written.
     public Map<String, String> utilization(String name) {
         return primitive(name).map(Primitive::utilization).orElse(Map.of());
     }

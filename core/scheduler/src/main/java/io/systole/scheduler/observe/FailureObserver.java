@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Lists failures for display.
+/// Builds the [FailureSummary]: the fail counts and failed operations for display.
 final class FailureObserver {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ROOT)
@@ -58,7 +58,7 @@ final class FailureObserver {
                 .toList();
     }
 
-    /// The latest time in the node attributes `last-failure-RSC#OPERATION`.
+    /// Returns the latest time in the node attributes `last-failure-RSC#OPERATION`.
     private static Optional<String> lastFailure(Primitive resource, Node node) {
         long latest = 0;
         String prefix = "last-failure-" + resource.baseId();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Fail counts and failed operations.
+/// The fail counts and failed operations of a cluster, for display.
 public record FailureSummary(List<OnNode> counts, List<Operation> operations) {
     public FailureSummary {
         counts = List.copyOf(counts);

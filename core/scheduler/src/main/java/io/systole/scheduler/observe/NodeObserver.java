@@ -10,7 +10,7 @@ import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
-/// Describes nodes.
+/// Builds the displayed status of a node, a [NodeStatus], from the situation.
 final class NodeObserver {
     private final Situation situation;
 
@@ -49,7 +49,7 @@ final class NodeObserver {
         return online ? State.ONLINE : State.OFFLINE;
     }
 
-    /// The worst value of all health attributes; empty if all are green or health is not checked.
+    /// Returns the worst value of all health attributes; empty if all are green or health is not checked.
     private Optional<Health> health(Node node) {
         var options = situation.inventory().options().health();
         if (options.strategy() == ClusterOptions.HealthStrategy.NONE) return Optional.empty();

@@ -3,7 +3,7 @@ package io.systole.scheduler.observe;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
-/// The state of a node in Pacemaker's terms.
+/// The state of a node for display, in Pacemaker's terms.
 public record NodeStatus(NodeName name, Kind kind, State state, Optional<Health> health) {
     public enum Kind {
         CLUSTER("Node"),
@@ -53,7 +53,7 @@ public record NodeStatus(NodeName name, Kind kind, State state, Optional<Health>
         RED
     }
 
-    /// Only online or offline. Such nodes are listed together.
+    /// Whether the node is simply online or offline. Such nodes are listed together.
     public boolean isPlain() {
         return (state == State.ONLINE || state == State.OFFLINE) && health.isEmpty();
     }
@@ -77,7 +77,7 @@ public record NodeStatus(NodeName name, Kind kind, State state, Optional<Health>
         };
     }
 
-    /// `Node xen1: standby (health is RED)`
+    /// Returns a line such as `Node xen1: standby (health is RED)`
     public String describe() {
         return kind
                 + " "

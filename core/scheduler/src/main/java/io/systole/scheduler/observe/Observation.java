@@ -34,8 +34,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The state of a cluster for display. Threads may share it: the situation computes some values on first use, so
-/// the methods that need these are synchronized.
+/// A read-only view of the scheduler's [Situation], by which other modules query and display the state of a cluster. Threads may
+/// share it: the situation computes some values on first use, so the methods that need these are synchronized.
 public final class Observation {
     private final Situation situation;
     private @Nullable Set<String> names;
@@ -48,12 +48,12 @@ public final class Observation {
         return new Observation(situation);
     }
 
-    /// Includes operations in progress.
+    /// Returns the status, including operations in progress.
     public ObservedCluster status() {
         return status(Pending.SHOWN);
     }
 
-    /// Without operations in progress, for a state that was only simulated.
+    /// Returns the status without operations in progress, for a state that was only simulated.
     public ObservedCluster settledStatus() {
         return status(Pending.HIDDEN);
     }
@@ -107,7 +107,7 @@ public final class Observation {
         }
     }
 
-    /// Messages shown before the status: changed definitions of devices that unfence.
+    /// Returns the messages shown before the status, about unfencing devices whose definition has changed.
     public synchronized List<String> notices() {
         return new UnfencingNotices(situation).look();
     }
@@ -116,7 +116,7 @@ public final class Observation {
         return new ConfiguredResources(situation.inventory());
     }
 
-    /// All primitives, with each instance of a clone.
+    /// Returns all primitives, with each instance of a clone.
     public List<PrimitiveState> primitives() {
         var states = new ArrayList<PrimitiveState>();
         List<Node> online =
@@ -138,7 +138,7 @@ public final class Observation {
         return states;
     }
 
-    /// Present while `migrate_to` of the primitive is running.
+    /// Returns the primitive's migration while its `migrate_to` is running.
     public synchronized Optional<RunningMigration> runningMigration(String resourceName) {
         return situation
                 .inventory()
@@ -147,7 +147,7 @@ public final class Observation {
                 .flatMap(it -> RunningMigration.of((Primitive) it, situation));
     }
 
-    /// Why a migration of the primitive from this host must not be aborted, also if its record has been erased.
+    /// Returns why a migration of the primitive from this host must not be aborted, even if its record has been erased.
     public synchronized Optional<RunningMigration.Obstacle> abortObstacle(
             String resourceName, NodeName source) {
         var inventory = situation.inventory();
@@ -158,7 +158,7 @@ public final class Observation {
                 : Optional.of(RunningMigration.Obstacle.NOT_HEALTHY);
     }
 
-    /// Those that run twice come first.
+    /// Returns the stray guests. Those that run twice come first.
     public List<StrayGuest> strays() {
         return situation.inventory().all().stream()
                 .flatMap(it ->
@@ -169,7 +169,7 @@ public final class Observation {
                 .toList();
     }
 
-    /// The hosts to which the VM must not migrate, with their defects.
+    /// Returns the hosts to which the VM must not migrate, with their defects.
     public Map<NodeName, List<HostFact.Unfit>> unfitTargets(String vm) {
         var targets = new LinkedHashMap<NodeName, List<HostFact.Unfit>>();
         situation
@@ -182,7 +182,7 @@ public final class Observation {
         return targets;
     }
 
-    /// Of the VMs that run.
+    /// Returns the failed service checks of the running VMs.
     public List<FailedCheck> failedChecks() {
         return situation.inventory().all().stream()
                 .map(situation::of)
@@ -191,7 +191,7 @@ public final class Observation {
                 .toList();
     }
 
-    /// The VMs whose note of a failed check is missing or outdated, with what it should say.
+    /// Returns the VMs whose meta-attribute for a failed service check is missing or outdated, each with its correct value.
     public Map<String, Optional<FailedCheck>> staleNotes() {
         var notes = new LinkedHashMap<String, Optional<FailedCheck>>();
         for (Resource resource : situation.inventory().all()) {
@@ -201,7 +201,7 @@ public final class Observation {
         return notes;
     }
 
-    /// Of an operation that does not recur, also by default; zero for an unknown primitive.
+    /// Returns the configured or default timeout of a non-recurring operation; zero for an unknown primitive.
     public synchronized Duration timeout(String resourceName, Task task) {
         return situation.inventory().resource(resourceName).orElse(null) instanceof Primitive it
                 ? OperationOptions.of(
@@ -221,22 +221,22 @@ public final class Observation {
         return situation.alarms().stream().map(UnconfirmedFailureState::of).toList();
     }
 
-    /// Attributes of the nodes that are online.
+    /// Returns the attributes of the nodes that are online.
     public List<VisibleAttributes> attributes() {
         return new AttributeObserver(situation).look();
     }
 
-    /// Fail counts and failed operations.
+    /// Returns the fail counts and failed operations.
     public synchronized FailureSummary failures() {
         return new FailureObserver(situation).look();
     }
 
-    /// All nodes, in natural order.
+    /// Returns all nodes, in natural order.
     public List<NodeName> nodes() {
         return situation.inventory().nodes().stream().map(Node::name).toList();
     }
 
-    /// Resources that run on a node according to its history; empty for an unknown node.
+    /// Returns the resources that run on a node according to its history; empty for an unknown node.
     public List<String> runningOn(NodeName name) {
         return situation.inventory().node(name.value()).stream()
                 .flatMap(node -> situation.runningOn(node).stream())
@@ -244,7 +244,7 @@ public final class Observation {
                 .toList();
     }
 
-    /// The ids of all configured resources and the names of their instances, in natural order.
+    /// Returns the ids of all configured resources and the names of their instances, in natural order.
     public List<String> resources() {
         return situation.inventory().all().stream()
                 .flatMap(resource -> Stream.of(resource.baseId(), resource.id()))
@@ -259,7 +259,7 @@ public final class Observation {
         return names.contains(resourceName);
     }
 
-    /// The agent of the primitive with this name.
+    /// Returns the agent of the primitive with this name.
     public Optional<AgentName> agent(String resourceName) {
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive primitive)) continue;
@@ -275,12 +275,12 @@ public final class Observation {
         return Optional.empty();
     }
 
-    /// As it applies to the resource, also by inheritance or by default.
+    /// Returns the effective value of a meta-attribute, which may be inherited or a default.
     public Optional<String> metaAttribute(String resourceName, String name) {
         return situation.inventory().resource(resourceName).flatMap(it -> it.meta(name));
     }
 
-    /// The value of a cluster option, from the sets whose rules apply now.
+    /// Returns the value of a cluster option, from the sets whose rules apply now.
     public Optional<String> option(String name) {
         return situation.inventory().options().raw(name);
     }
@@ -289,12 +289,12 @@ public final class Observation {
         return situation.inventory().options().fencingEnabled();
     }
 
-    /// Whether the cluster only observes.
+    /// Whether the whole cluster is in maintenance mode, so that it only observes.
     public boolean isInMaintenanceMode() {
         return situation.inventory().options().maintenanceMode();
     }
 
-    /// What the agent of a resource gets on a node; empty for an unknown resource.
+    /// Returns the parameters that a resource's agent gets on a node; empty for an unknown resource.
     public synchronized Map<String, String> parameters(String resourceName, NodeName node) {
         var inventory = situation.inventory();
         return inventory

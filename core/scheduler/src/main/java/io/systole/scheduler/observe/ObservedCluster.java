@@ -2,7 +2,7 @@ package io.systole.scheduler.observe;
 
 import java.util.List;
 
-/// The state of a cluster at one moment: its nodes, and its resources by priority.
+/// The status of a cluster at one moment, for display: its nodes, and its resources by priority.
 ///
 /// @param handsOff whether the whole cluster is in maintenance mode
 public record ObservedCluster(

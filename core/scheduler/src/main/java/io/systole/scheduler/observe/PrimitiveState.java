@@ -24,7 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What the scheduler knows of a primitive, or of one instance of a clone.
+/// The scheduler's view of a primitive or of one clone instance, for other modules: its nodes, failures and migrations.
 ///
 /// @param id          as configured, without the number of an instance
 /// @param nodes       where it is or may be active
@@ -36,7 +36,7 @@ import java.util.Optional;
 /// @param migration   how far its latest live migration has come
 /// @param migrationLimit the timeout of its pending `migrate_to`
 /// @param serviceWait present while it has been started, and its service does not answer yet
-/// @param doubt       what an operator must know if it is unclear where or whether it runs
+/// @param doubt       the description for an operator if it is unclear where or whether it runs
 /// @param probed      each host that is online has reported whether it runs there
 /// @param keptAfterChange it kept running when its parameters changed, and has not been started since
 /// @param missedAfterChange its host can't find it with its changed parameters
@@ -63,7 +63,7 @@ public record PrimitiveState(
 
     public record Pending(TaskName task, NodeName node) {}
 
-    /// @param words the agent's, or else those for its exit code
+    /// @param words the agent's message, or else the text of its exit code
     public record Failure(TaskName task, NodeName node, String words) {
         static Failure of(FailedOperation failed) {
             var entry = failed.entry();
@@ -76,7 +76,7 @@ public record PrimitiveState(
         }
     }
 
-    /// @param times   in a row
+    /// @param times   the number of consecutive failures
     /// @param nextTry from when the target may be tried again
     /// @param at      when the last attempt has failed, if that is still recorded
     /// @param error   what `systoled` has reported about that attempt

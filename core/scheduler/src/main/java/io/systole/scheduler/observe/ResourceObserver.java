@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Describes resources of every kind.
+/// Builds the displayed status, a [ResourceStatus], of a primitive, group, clone or bundle.
 final class ResourceObserver {
     /// Whether operations in progress are shown.
     enum Pending {
@@ -40,7 +40,7 @@ final class ResourceObserver {
                         .toList();
     }
 
-    /// The status of a top-level resource; empty for removed resources that don't run, and for internal ones.
+    /// Returns the status of a top-level resource; empty for removed resources that don't run, and for internal ones.
     Optional<ResourceStatus> lookAtTopLevel(Resource resource) {
         if (resource.isRemoved() && !RunningState.of(situation, resource).isFull())
             return Optional.empty();
@@ -136,7 +136,7 @@ final class ResourceObserver {
         return new ResourceStatus.Group(group.id(), flags(group), members);
     }
 
-    /// Flags in the heading of a group or clone.
+    /// Returns the flags in the heading of a group or clone.
     List<String> flags(Resource collective) {
         var flags = new ArrayList<String>(2);
         if (isDisabled(collective)) flags.add("disabled");
@@ -144,7 +144,7 @@ final class ResourceObserver {
         return flags;
     }
 
-    /// Whether it must not run, or must not be promoted although it could be.
+    /// Whether the resource must not run, or must not be promoted although it could be.
     static boolean isDisabled(Resource resource) {
         return switch (resource.targetRole()) {
             case STOPPED -> true;
@@ -182,7 +182,7 @@ final class ResourceObserver {
         return single(shown, name, situation.currentNode(replica.container()));
     }
 
-    /// Why the resource can't run there, according to a probe that did not count as a failure.
+    /// Returns why the resource can't run there, according to a probe that did not count as a failure.
     Optional<String> missing(Resource resource, Optional<Node> node) {
         for (FailedOperation failed : notInstalled) {
             boolean there =

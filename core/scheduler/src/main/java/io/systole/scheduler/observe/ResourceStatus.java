@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The state of a resource and of all its parts.
+/// The state of a resource and of all its parts for display, in Pacemaker's terms.
 public sealed interface ResourceStatus {
-    /// The configured id, or the name under which it is shown.
+    /// Returns the configured id, or the name under which it is shown.
     String name();
 
-    /// The line that describes it; for a collective the heading.
+    /// Returns the line that describes the resource; for a collective the heading.
     String describe();
 
     /// A primitive.
@@ -41,7 +41,7 @@ public sealed interface ResourceStatus {
             places = List.copyOf(places);
         }
 
-        /// Its state in one or two words.
+        /// Returns the state in one or two words.
         public String state() {
             if (failed) return role == Role.PROMOTED ? "FAILED Promoted" : "FAILED";
             return pending.orElse(role.toString());
@@ -116,7 +116,7 @@ public sealed interface ResourceStatus {
         }
     }
 
-    /// `Started: [ xen1 xen2 ]`
+    /// The clone instances in one state, shown as `Started: [ xen1 xen2 ]`.
     record Tally(String state, List<String> where) {
         public Tally {
             where = List.copyOf(where);
@@ -131,7 +131,7 @@ public sealed interface ResourceStatus {
         return flags.isEmpty() ? "" : " (" + String.join(", ", flags) + ")";
     }
 
-    /// `[ A B C ]`
+    /// Formats a list as `[ A B C ]`.
     static String list(List<?> words) {
         return words.stream().map(Object::toString).collect(Collectors.joining(" ", "[ ", " ]"));
     }

@@ -44,7 +44,7 @@ public record RunningMigration(
             this.reason = reason;
         }
 
-        /// As part of a sentence.
+        /// Returns the reason as a clause.
         public String reason() {
             return reason;
         }

@@ -9,7 +9,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 
-/// How much of a resource is running.
+/// Says whether none, some or all of a resource's primitives are running, for the status display.
 enum RunningState {
     NONE,
     PART,

@@ -8,17 +8,17 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A failed monitor that is not taken for a failure of its resource.
+/// An [UnconfirmedFailure] for display: a failed monitor that is being repeated, or has turned out to be a false alarm.
 public sealed interface UnconfirmedFailureState {
 
-    /// As configured, without the number of an instance.
+    /// Returns the resource's configured id, without an instance number.
     String resource();
 
     NodeName node();
 
-    /// The host is being asked again.
+    /// The monitor is being repeated.
     ///
-    /// @param words the agent's, or else those for its exit code
+    /// @param words the agent's message, or else the text of its exit code
     record Open(String resource, NodeName node, String words) implements UnconfirmedFailureState {
         public String describe() {
             return "the monitor of %s has failed (%s); it is repeated on %s before anything is stopped"
@@ -26,10 +26,10 @@ public sealed interface UnconfirmedFailureState {
         }
     }
 
-    /// The host has found the resource well.
+    /// The repetition has found the resource healthy, so the failure was a false alarm.
     ///
     /// @param before     a time soon after the alarm
-    /// @param inARow     how many came shortly after each other; 0 once it has been quiet for a while
+    /// @param inARow     the number of consecutive alarms; 0 once the quiet time is over
     /// @param failCounts node attributes that still count the alarm, with their right values
     record Refuted(
             String resource,
@@ -39,26 +39,26 @@ public sealed interface UnconfirmedFailureState {
             SortedMap<String, Integer> failCounts)
             implements UnconfirmedFailureState {}
 
-    static UnconfirmedFailureState of(UnconfirmedFailure alarm) {
-        String resource = alarm.resource().baseId();
-        if (alarm.isOpen()) {
+    static UnconfirmedFailureState of(UnconfirmedFailure unconfirmed) {
+        String resource = unconfirmed.resource().baseId();
+        if (unconfirmed.isOpen()) {
             var failed =
                     new FailedOperation(
-                            alarm.resource(), alarm.node(), alarm.failures().getLast(), false);
+                            unconfirmed.resource(), unconfirmed.node(), unconfirmed.failures().getLast(), false);
             return new Open(
-                    resource, alarm.node().name(), PrimitiveState.Failure.of(failed).words());
+                    resource, unconfirmed.node().name(), PrimitiveState.Failure.of(failed).words());
         }
         var failCounts = new TreeMap<String, Integer>();
-        alarm.realFailCounts()
+        unconfirmed.realFailCounts()
                 .forEach((name, real) -> {
-                    if (LenientParser.atLeast(alarm.node().attribute(name).orElse("0"), 0) > real)
+                    if (LenientParser.atLeast(unconfirmed.node().attribute(name).orElse("0"), 0) > real)
                         failCounts.put(name, real);
                 });
         return new Refuted(
                 resource,
-                alarm.node().name(),
-                alarm.since(),
-                alarm.monitors().getFirst().note().alarms(),
+                unconfirmed.node().name(),
+                unconfirmed.since(),
+                unconfirmed.monitors().getFirst().note().alarms(),
                 failCounts);
     }
 }

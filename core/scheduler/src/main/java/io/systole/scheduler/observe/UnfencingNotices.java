@@ -8,8 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Reports devices that unfence and have changed since they unfenced a node. Only nodes that are to be fenced are
-/// checked.
+/// Builds the status messages about fence devices whose definition has changed since they unfenced a node. Only nodes that are to
+/// be fenced are checked.
 final class UnfencingNotices {
     private final Situation situation;
 

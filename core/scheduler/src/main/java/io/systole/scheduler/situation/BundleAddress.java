@@ -4,8 +4,8 @@ import io.systole.scheduler.inventory.Primitive;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// The address of a bundle's connection. If the bundle gives its replicas no addresses, it is that of the container's
-/// host.
+/// Decides whether the address of a bundle's connection depends on placement. If the bundle gives its replicas no addresses, the
+/// connection uses that of the container's host.
 public final class BundleAddress {
     private static final String OF_HOST = "#uname";
 

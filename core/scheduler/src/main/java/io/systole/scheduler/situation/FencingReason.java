@@ -2,9 +2,9 @@ package io.systole.scheduler.situation;
 
 import io.systole.scheduler.inventory.Primitive;
 
-/// Why a node must be fenced.
+/// The reason why a node must be fenced.
 public sealed interface FencingReason {
-    /// As Pacemaker reports it.
+    /// Returns the reason as text, worded as Pacemaker reports it.
     String words();
 
     record Failed(Primitive resource) implements FencingReason {
@@ -14,7 +14,7 @@ public sealed interface FencingReason {
         }
     }
 
-    /// The same, where the node would be evacuated first if it had more than a few seconds left.
+    /// Like [Failed], on a node that would be evacuated first if its watchdog left it more than a few seconds.
     record FailedUnderWatchdog(Primitive resource) implements FencingReason {
         @Override
         public String words() {

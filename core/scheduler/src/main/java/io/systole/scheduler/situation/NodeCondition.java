@@ -4,7 +4,7 @@ import io.systole.model.Score;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The current state of a node.
+/// The state of a node as the scheduler derives it from the status: online, unclean, in standby, shutting down, or to be fenced.
 ///
 /// @param recordScore the node's own score: −INFINITY if it can't run anything
 /// @param priority    sum of the priorities of the active resources (for the fencing delay)
@@ -40,7 +40,7 @@ public record NodeCondition(
         JOINING_AFTER_FAILURE
     }
 
-    /// What matters only for remote and guest nodes.
+    /// The part of the state that matters only for remote and guest nodes.
     ///
     /// @param seen                its state was reported
     /// @param needsReset          it must be fenced by restarting the resource that contains it, or connects to it
@@ -66,12 +66,12 @@ public record NodeCondition(
         }
     }
 
-    /// Able to run operations.
+    /// Whether the node can run operations.
     public boolean online() {
         return state == State.ONLINE || state == State.UNCLEAN_ONLINE;
     }
 
-    /// It is unknown what runs there: it must be fenced before anything is recovered.
+    /// Whether it is unknown what runs on the node, so that it must be fenced before anything is recovered.
     public boolean unclean() {
         return state == State.UNCLEAN_ONLINE || state == State.UNCLEAN_OFFLINE;
     }
@@ -84,7 +84,7 @@ public record NodeCondition(
         return standbyKind != Standby.NONE;
     }
 
-    /// Still joining.
+    /// Whether the node is still joining.
     public boolean pending() {
         return standbyKind == Standby.JOINING || standbyKind == Standby.JOINING_AFTER_FAILURE;
     }
@@ -93,23 +93,23 @@ public record NodeCondition(
         return standbyKind == Standby.AFTER_FAILURE || standbyKind == Standby.JOINING_AFTER_FAILURE;
     }
 
-    /// It will be fenced, but is alive and is emptied first.
+    /// Whether the node will be fenced, but is alive and is evacuated first.
     public boolean isBeingEvacuated() {
         return state == State.UNCLEAN_ONLINE
                 && fencing.flatMap(FencingDemand::evacuateUntil).isPresent();
     }
 
-    /// Whether it is to be emptied although nothing has failed.
+    /// Whether the node is to be emptied although nothing has failed.
     public boolean isDrained() {
         return shuttingDown || (standby() && !standbyOnFail());
     }
 
-    /// Whether it can run new resources, regardless of scores.
+    /// Whether the node can run new resources, regardless of scores.
     public boolean isUsable() {
         return isClean() && !shuttingDown && !standby() && !maintenance;
     }
 
-    /// The condition after the node has turned out to be unreachable.
+    /// Returns the condition after the node has turned out to be unreachable.
     ///
     /// @param reset whether the resource that contains it, or connects to it, must be restarted
     public NodeCondition lost(FencingDemand demand, boolean reset) {

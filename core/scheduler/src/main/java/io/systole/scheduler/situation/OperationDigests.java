@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Compares the current parameters of an operation with those it was run with.
+/// Compares the current parameters of an operation with those it was run with, by the digests in its history entry.
 ///
 /// Digests are calculated once per node and operation. The first entry that is compared determines what the restart and
 /// secure digests cover.
@@ -54,12 +54,12 @@ public final class OperationDigests {
                             .map(content::restart);
         }
 
-        /// Covers all parameters.
+        /// Returns the digest of all parameters.
         public Either full() {
             return full;
         }
 
-        /// Covers all parameters except secrets. Calculated on demand, because it is rarely needed.
+        /// Returns the digest of all parameters except secrets. It is calculated on demand, because it is rarely needed.
         public Either secure() {
             if (secure == null) secure = content.secure(entry, full);
             return secure;
@@ -116,8 +116,7 @@ public final class OperationDigests {
                 : Comparison.DIFFERS;
     }
 
-    /// Whether nothing except secrets has changed. If secrets were masked in the document, only this comparison is
-    /// reliable.
+    /// Whether nothing except secrets has changed. If secrets were masked in the CIB, only this comparison is reliable.
     public boolean isSameButForSecrets(
             Primitive resource, Node node, HistoryEntry entry, Optional<String> address) {
         var recorded = entry.attribute("op-secure-digest");
@@ -136,7 +135,7 @@ public final class OperationDigests {
         return fresh;
     }
 
-    /// All digests that the entry would have if its operation were run now.
+    /// Returns all digests that the entry would have if its operation were run now.
     public List<String> expected(Primitive resource, Node node, HistoryEntry entry) {
         var now =
                 new Calculated(
@@ -147,7 +146,7 @@ public final class OperationDigests {
                 .toList();
     }
 
-    /// For an operation without history.
+    /// Calculates the digests of an operation that has no history entry.
     public Calculated calculate(Primitive resource, Node node, TaskName task) {
         var key = new Key(node.index(), resource.index(), task, Interval.ONCE);
         return calculated.computeIfAbsent(

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /// A node's history of one resource in chronological order.
 ///
-/// @param record     as in the document, with the class, provider and type of that time
+/// @param record     the history as in the CIB, with the class, provider and type of that time
 /// @param entries    sorted, oldest first
 /// @param startIndex position of the last entry that implies a start, or −1
 /// @param stopIndex  position of the last stop, or −1
@@ -69,7 +69,7 @@ public record OperationHistory(
                 rescheduled.isEmpty() ? Set.of() : rescheduled);
     }
 
-    /// Entries since the last start on this node; empty if the resource was stopped after that.
+    /// Returns the entries since the last start on this node; empty if the resource was stopped after that.
     public List<HistoryEntry> sinceStart() {
         int from = Math.max(startIndex, startIndex < stopIndex ? stopIndex + 1 : 0);
         return from == 0

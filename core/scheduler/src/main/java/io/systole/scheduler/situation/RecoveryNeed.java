@@ -6,9 +6,9 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.Optional;
 
-/// Something that must be done, or is already being done, according to the status.
+/// An action that the status calls for, such as fencing or a stop for recovery, or one that it shows to be active already.
 ///
-/// In the order of reading. Actions for these needs are created before all others.
+/// Needs are listed in the order in which the status is read. Their actions are created before all others.
 public sealed interface RecoveryNeed {
     Node node();
 
@@ -16,10 +16,10 @@ public sealed interface RecoveryNeed {
     record FencingWanted(Node node, FencingReason reason, boolean considerPriorityDelay)
             implements RecoveryNeed {}
 
-    /// Recovery needs a stop there.
+    /// Recovery needs a stop on the node.
     record StopWanted(Primitive resource, Node node) implements RecoveryNeed {}
 
-    /// Recovery needs a demotion there.
+    /// Recovery needs a demotion on the node.
     record DemoteWanted(Primitive resource, Node node) implements RecoveryNeed {}
 
     /// The resource doesn't run there after all, so the stops requested so far aren't needed.
@@ -29,13 +29,13 @@ public sealed interface RecoveryNeed {
     record RecurringActive(Primitive resource, Node node, TaskName task, Interval interval)
             implements RecoveryNeed {}
 
-    /// Its fail count there must be cleared.
+    /// The resource's fail count on the node must be cleared.
     ///
     /// @param afterFencingOf the remote node whose fencing, if it happens, comes first
     record FailuresExpired(
             Primitive resource, Node node, String reason, Optional<Node> afterFencingOf)
             implements RecoveryNeed {}
 
-    /// Its history there must be deleted (obsolete shutdown lock).
+    /// The resource's history on the node must be deleted (obsolete shutdown lock).
     record HistoryObsolete(Primitive resource, Node node) implements RecoveryNeed {}
 }

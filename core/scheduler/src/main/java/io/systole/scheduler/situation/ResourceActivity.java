@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The current state of one resource according to its history.
+/// The state of one resource as the scheduler derives it from the histories: its role, nodes, failures and migrations.
 ///
 /// A collective has the highest role of its children and all their nodes.
 ///
@@ -29,7 +29,7 @@ import java.util.Set;
 /// @param startPending   a start is in progress
 /// @param failureIgnored a failure is ignored
 /// @param migratable     configuration and history allow live migration
-/// @param migrations     what follows from its live migrations
+/// @param migrations     the state of its live migrations
 /// @param unfit          the hosts that can't run it
 /// @param pending        an operation in progress (never a probe)
 /// @param historyId      the name of this instance in the histories, if it is different
@@ -55,7 +55,7 @@ public record ResourceActivity(
         Change change,
         ServiceHealth health) {
 
-    /// What has come of a change of its parameters.
+    /// The outcome of a change of the resource's parameters.
     ///
     /// @param isKept   it kept running, and has not been started since
     /// @param isMissed its host can't find it with the new ones
@@ -66,12 +66,12 @@ public record ResourceActivity(
     /// @param since epoch seconds
     public record Lock(Node node, long since) {}
 
-    /// How far its latest live migration has come.
+    /// Returns the state of the latest live migration.
     public MigrationState migration() {
         return migrations.state();
     }
 
-    /// Whether it is unknown where it runs, so that nothing may be done to it.
+    /// Whether it is unknown where the resource runs, so that nothing may be done to it.
     public boolean isLocationUncertain() {
         return migration().isInDoubt();
     }
@@ -82,7 +82,7 @@ public record ResourceActivity(
                 : Optional.empty();
     }
 
-    /// The node on which it must be in this transition to avoid an interruption. Afterwards it may migrate on.
+    /// Returns the node on which the resource must be in this transition to avoid an interruption. Afterwards it may migrate on.
     public Optional<Node> requiredNode() {
         return migrations.decidesNode() ? migration().node() : Optional.empty();
     }

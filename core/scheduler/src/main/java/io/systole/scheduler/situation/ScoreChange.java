@@ -4,7 +4,8 @@ import io.systole.model.Score;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
 
-/// A change of a resource's node scores that results from history, in the order of reading.
+/// A change of a resource's node scores that results from its history, such as a ban after a failure. Changes are listed in the
+/// order in which the status is read.
 public sealed interface ScoreChange {
     Resource resource();
 

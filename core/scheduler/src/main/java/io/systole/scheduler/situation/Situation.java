@@ -18,37 +18,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The current state of nodes, resources and tickets.
+/// The state of nodes, resources and tickets that the scheduler derives from the status section of a CIB. `InterpretedStatus`
+/// implements it, and all later stages read it.
 public interface Situation {
-    /// The inventory including what only history knows: removed resources, and instances beyond the maximum.
+    /// Returns the inventory, including what is known only from histories: removed resources, and instances beyond the maximum.
     Inventory inventory();
 
+    /// Whether the partition has quorum.
     boolean quorate();
 
-    /// The DC (designated controller), if the document names one.
+    /// Returns the DC, if the CIB names one.
     Optional<Node> coordinator();
 
+    /// Returns the state of the node.
     NodeCondition of(Node node);
 
     /// Whether a shutdown of the node itself was requested, not only of its connection.
     boolean isShutdownRequested(Node node);
 
+    /// Returns the state of the resource.
     ResourceActivity of(Resource resource);
 
-    /// The active node that counts as the resource's location: during a half-finished migration the source; for a
+    /// Returns the active node that counts as the resource's location: during a half-finished migration the source; for a
     /// resource that needn't wait for fencing the first clean node; otherwise the first.
     Optional<Node> currentNode(Resource resource);
 
-    /// The same, but ignores a half-finished migration.
+    /// Like [#currentNode], but ignores a half-finished migration.
     Optional<Node> currentNodeIgnoringMigration(Resource resource);
 
-    /// What the hypervisors report of the VM, whatever the policy makes of it.
+    /// Returns the hypervisors' reports that the VM runs, under either policy.
     List<RunningReport> runningReports(Primitive vm);
 
-    /// Primitives recorded as running on the node, in the order of reading.
+    /// Returns the primitives recorded as running on the node, in the order of reading.
     List<Primitive> runningOn(Node node);
 
-    /// Instance attributes as they apply on the node, or without regard to any node.
+    /// Returns instance attributes as they apply on the node, or without regard to any node.
     default Map<String, String> parameters(Resource resource, Optional<Node> node) {
         return inventory().parameters(resource, node);
     }
@@ -56,54 +60,58 @@ public interface Situation {
     /// Whether the node has any fail counts. Most nodes have none.
     boolean hasFailCounts(Node node);
 
-    /// Fail count for the migration threshold: unexpired failures, including those of resources it contains.
+    /// Returns the fail count for the migration threshold: unexpired failures, including those of resources it contains.
     int failCount(Primitive resource, Node node);
 
-    /// Unexpired failures of the resource itself.
+    /// Returns the number of unexpired failures of the resource itself.
     int ownFailCount(Primitive resource, Node node);
 
     /// Whether fencing the node could succeed.
     boolean canFence(Node node);
 
+    /// Returns the recovery needs, in the order of reading.
     List<RecoveryNeed> findings();
 
-    /// Failed monitors of running resources that don't count as failures, or not yet.
+    /// Returns the failed monitors of running resources that don't count as failures, or not yet.
     List<UnconfirmedFailure> alarms();
 
+    /// Returns the score changes that result from the histories, in the order of reading.
     List<ScoreChange> scoreChanges();
 
-    /// Histories by node in natural name order, for each node in document order.
+    /// Returns all histories: by node in natural name order, and for each node in CIB order.
     List<OperationHistory> histories();
 
-    /// Those of one resource, in the same order.
+    /// Returns the histories of one resource, by node in natural name order.
     List<OperationHistory> histories(Primitive resource);
 
-    /// Every primitive that has this id or is known to a node by it, in tree order.
+    /// Returns every primitive that has this id or is known to a node by it, in tree order.
     List<Primitive> knownAs(String historyId);
 
+    /// Returns the failed operations on online nodes, for display.
     List<FailedOperation> failedOperations();
 
-    /// Recorded failures that can be checked only after containers have been placed.
+    /// Returns the recorded failures that can be evaluated only after containers have been placed.
     List<DeferredFailure> deferredChecks();
 
     OperationDigests digests();
 
-    /// The states of tickets by id.
+    /// Returns the states of tickets by id.
     Map<String, TicketState> tickets();
 
-    /// Receives instants at which the situation may change without a new document.
+    /// Returns the collector of instants at which the situation may change without a new CIB.
     Changes changes();
 
-    /// Receives such instants that rules name.
+    /// Returns the collector of instants at which the results of rules may change.
     Changes ruleChanges();
 
-    /// The earliest of all these instants that is in the future.
+    /// Returns the earliest future instant in [#changes] and [#ruleChanges].
     Optional<Instant> recheckBy();
 
-    /// The same, without those that rules name.
+    /// Returns the earliest future instant in [#changes] alone.
     Optional<Instant> nextRetry();
 
-    /// The timeout of a `migrate_to` or `migrate_from` that begins then: [TransferTimeout], cut short by a [ShutdownDeadline].
+    /// Returns the timeout of a `migrate_to` or `migrate_from` that starts at `begin`: [TransferTimeout], cut short by a
+    /// [ShutdownDeadline].
     default Duration migrationTimeout(
             Primitive vm, Node source, Node target, Duration configured, Instant begin) {
         Policy policy = inventory().policy();

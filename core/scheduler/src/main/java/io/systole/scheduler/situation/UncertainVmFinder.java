@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Describes the [UncertainVm] about a resource, with the way out.
+/// Finds out whether a resource is in doubt, and describes that to an operator as an [UncertainVm] with a remedy. Also describes
+/// stray guests and blocked migrations.
 public final class UncertainVmFinder {
     private final Situation situation;
     private final Primitive resource;
@@ -31,26 +32,27 @@ public final class UncertainVmFinder {
     }
 
     public static Optional<UncertainVm> of(Situation situation, Primitive resource) {
-        var doubts = new UncertainVmFinder(situation, resource);
+        var finder = new UncertainVmFinder(situation, resource);
         var activity = situation.of(resource);
         return switch (activity.migration()) {
-            case MigrationState.Unseen it -> Optional.of(doubts.unseen(it));
+            case MigrationState.Unseen it -> Optional.of(finder.unseen(it));
             case MigrationState.Stray _ -> stray(situation, resource).map(StrayGuest::doubt);
             case MigrationState.StillCopying it ->
-                    Optional.of(doubts.stillCopying(it.source(), it.target()));
-            case MigrationState.PossiblyCopying it -> Optional.of(doubts.possiblyCopying(it));
-            case MigrationState.Uncertain _ -> doubts.orphaned();
+                    Optional.of(finder.stillCopying(it.source(), it.target()));
+            case MigrationState.PossiblyCopying it -> Optional.of(finder.possiblyCopying(it));
+            case MigrationState.Uncertain _ -> finder.orphaned();
             default ->
                     activity.change()
                             .doubt()
                             .flatMap(doubt ->
                                     situation
                                             .currentNode(resource)
-                                            .map(node -> doubts.changed(doubt, node)));
+                                            .map(node -> finder.changed(doubt, node)));
         };
     }
 
-    /// Under either policy. Empty if the histories explain what the hypervisors report, or a migration is being sorted out.
+    /// Returns the VM as a stray guest, under either policy. Empty if the histories explain the hypervisors' reports, or a
+    /// migration is still being resolved.
     public static Optional<StrayGuest> stray(Situation situation, Primitive vm) {
         List<RunningReport> reports = situation.runningReports(vm);
         if (reports.isEmpty()) return Optional.empty();
@@ -134,7 +136,7 @@ public final class UncertainVmFinder {
                 .orElseGet(() -> ExitCode.text(entry.exitCode()).toLowerCase(Locale.ROOT));
     }
 
-    /// While the hosts are probed again, a migration that outlives its agent is still the same doubt.
+    /// Keeps reporting a migration that outlives its agent as still copying, while the hosts are probed again.
     private Optional<UncertainVm> orphaned() {
         var inventory = situation.inventory();
         return situation.failedOperations().stream()

@@ -1,7 +1,7 @@
-/// The current state: nodes, quorum, where resources are active, roles, failures, unfinished operations, and remains of
-/// migrations.
+/// The state that the scheduler derives from the CIB's status: nodes, quorum, where resources are active, roles, failures,
+/// unfinished operations, and remains of migrations.
 ///
-/// Demands, such as fencing or a stop for recovery, are values with a reason. The package `status` makes all of it.
+/// Demands, such as fencing or a stop for recovery, are values with a reason. The package `status` builds all of these.
 @NullMarked
 package io.systole.scheduler.situation;
 

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The state of a resource while the status is being read.
+/// The mutable state of a resource while the status is being read. It becomes a [ResourceActivity].
 final class ActivityBuilder {
     final Resource resource;
     final List<Node> active = new ArrayList<>(0);
@@ -74,8 +74,8 @@ final class ActivityBuilder {
         if (requestedRole == Role.UNKNOWN || requestedRole.above(wanted)) requestedRole = wanted;
     }
 
-    /// A part of an unmanaged group or clone can be stopped but never started, because its start waits for that of the whole. So it
-    /// is left alone as well, whatever it says itself, unless it is meant to stop.
+    /// A part of an unmanaged group or clone can be stopped but never started, because its start waits for that of the whole. So
+    /// it is left alone as well, whatever its own options say, unless it is meant to stop.
     void followUnmanagedParent() {
         if (requestedRole == Role.STOPPED) return;
         for (var at = resource.parent(); at.isPresent(); at = at.get().parent())
@@ -97,12 +97,12 @@ final class ActivityBuilder {
         blocked = true;
     }
 
-    /// The role of an active instance that isn't promoted.
+    /// Returns the role of an active instance that isn't promoted.
     Role activeRole() {
         return resource.top().options().promotable() ? Role.UNPROMOTED : Role.STARTED;
     }
 
-    /// The name that its fail counts contain.
+    /// Returns the name by which fail-count attributes refer to the resource.
     String name() {
         return historyId.orElse(resource.id());
     }

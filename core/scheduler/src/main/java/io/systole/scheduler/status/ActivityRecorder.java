@@ -12,8 +12,8 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.ScoreChange;
 import java.util.Optional;
 
-/// Records where resources are active, and what follows from it: the priority of nodes, that unmanaged resources stay,
-/// and what to do with multiply active ones.
+/// Records that a resource is active on a node, and applies the consequences: the node's priority grows, an unmanaged resource
+/// stays there, and `multiple-active` takes effect.
 final class ActivityRecorder {
     private final SituationBuilder builder;
 

@@ -7,7 +7,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.List;
 
-/// Guest nodes that are disconnected although nothing has failed. The two policies treat them differently.
+/// Keeps guest nodes alive, under the policy `continuity`, whose connection is closed although nothing has failed.
 ///
 /// The connection to a guest node is closed before its VM migrates, and opened again on the target. If the transition
 /// is interrupted in between, Pacemaker considers the guest node lost and restarts the VM. Under `continuity` the guest

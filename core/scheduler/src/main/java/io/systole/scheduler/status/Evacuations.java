@@ -18,6 +18,8 @@ import java.util.Optional;
 ///
 /// Each attempt overwrites the record of the one before. So once a migration has failed, the time counts from the node's failure.
 record Evacuations(SituationBuilder builder) {
+    /// Returns the fencing demand for the node, with a deadline for the evacuation if one is allowed.
+    ///
     /// @param failedAt when the failure happened, in epoch seconds, or −1
     FencingDemand demand(NodeConditionBuilder node, FencingReason.Failed reason, long failedAt) {
         var fencedAtOnce = new FencingDemand(reason, false);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/// How often a resource failed on a node, according to the node attributes `fail-count-NAME#TASK_INTERVAL` and
+/// Counts how often a resource failed on a node, according to the node attributes `fail-count-NAME#TASK_INTERVAL` and
 /// `last-failure-NAME#TASK_INTERVAL`.
 ///
 /// Reading a count can disable the failure timeout: if a failed operation blocks its resource, the timeout no longer
@@ -45,11 +45,11 @@ final class FailureCounts {
         this.status = status;
     }
 
-    /// Leaves the alarm out of the counts.
-    void discount(UnconfirmedFailure alarm) {
-        alarm.realFailCounts()
+    /// Leaves the unconfirmed failure out of the counts.
+    void discount(UnconfirmedFailure unconfirmed) {
+        unconfirmed.realFailCounts()
                 .forEach((name, count) ->
-                        on(alarm.node())
+                        on(unconfirmed.node())
                                 .counts
                                 .replace(name.substring(COUNT.length()), count.toString()));
     }
@@ -58,7 +58,7 @@ final class FailureCounts {
         return !on(node).counts.isEmpty();
     }
 
-    /// Includes expired failures.
+    /// Returns the count including expired failures.
     ///
     /// @param judged the entry that is being evaluated, if any
     Count raw(Primitive resource, Node node, Optional<HistoryEntry> judged) {
@@ -88,7 +88,7 @@ final class FailureCounts {
         return last;
     }
 
-    /// Without expired failures.
+    /// Returns the count without expired failures.
     Count effective(Primitive resource, Node node, Optional<HistoryEntry> judged) {
         var count = raw(resource, node, judged);
         long timeout = timeout(resource);
@@ -96,8 +96,8 @@ final class FailureCounts {
         return mayExpire && now() > count.lastFailure + timeout ? Count.NONE : count;
     }
 
-    /// Without expired failures, but with those of the resources it contains. These are added without the limits of
-    /// scores (a quirk of Pacemaker).
+    /// Returns the count of unexpired failures, including those of the resources it contains. These are added without the limits
+    /// of scores (a quirk of Pacemaker).
     Count withLaunched(Primitive resource, Node node) {
         var own = effective(resource, node, Optional.empty());
         if (resource.isBundled()) return own;
@@ -111,7 +111,7 @@ final class FailureCounts {
         return failures > 0 ? new Count(failures, last) : Count.NONE;
     }
 
-    /// Seconds after which failures expire; 0: never.
+    /// Returns the seconds after which failures expire; 0: never.
     long timeout(Primitive resource) {
         return builder.of(resource).failureTimeout.roundedSeconds();
     }

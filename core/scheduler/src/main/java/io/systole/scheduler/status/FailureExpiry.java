@@ -69,7 +69,7 @@ final class FailureExpiry {
     }
 
     private boolean isCauseChanged(Primitive resource, Node node, HistoryEntry entry) {
-        // The digest of a check has its level, so it never matches.
+        // The digest of an arrival monitor includes its level, so it never matches.
         if (!entry.isLastFailure() || isReportedCheck(resource, entry)) return false;
         if (!entry.task().equals(Task.START) && !entry.task().equals(Task.MONITOR)) return false;
         if (BundleAddress.dependsOnHost(

@@ -11,7 +11,8 @@ import io.systole.scheduler.situation.RecoveryNeed;
 import java.util.Deque;
 import java.util.Optional;
 
-/// Applies the consequences after all entries of a resource on a node have been read.
+/// Applies the outcome of a resource's history on one node after it has been replayed: records where the resource is active, and
+/// carries out `on-fail` by requesting stops, demotions, bans or fencing.
 final class FailureHandling {
     private final SituationBuilder builder;
     private final RecoveryRequests requests;

@@ -9,7 +9,7 @@ import io.systole.scheduler.situation.RecoveryNeed;
 import java.util.BitSet;
 import java.util.Optional;
 
-/// Handles demands to fence a node, and decides whether that could succeed.
+/// Records requests to fence a node while the status is being read, and decides whether fencing it could succeed.
 final class FencingDemands {
     private final SituationBuilder builder;
 

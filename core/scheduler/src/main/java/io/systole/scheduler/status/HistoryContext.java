@@ -2,7 +2,8 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.status.OperationHistories;
 
-/// What is needed to read any history: the state so far, what is known of other nodes, and the rules.
+/// Bundles the collaborators that [HistoryReader] and [HistoryReplay] need: the state so far, the histories of all nodes, and the
+/// rules for failures and migrations.
 record HistoryContext(
         SituationBuilder builder,
         OperationHistories status,

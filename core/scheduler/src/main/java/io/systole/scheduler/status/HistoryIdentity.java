@@ -19,7 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Finds the resource that a history belongs to. Nodes have their own names for instances of anonymous clones.
+/// Finds the resource or clone instance that a history belongs to. This is needed because each node has its own names for the
+/// instances of anonymous clones.
 final class HistoryIdentity {
     private final SituationBuilder builder;
     private final MigrationEndpoints endpoints;
@@ -35,8 +36,8 @@ final class HistoryIdentity {
         this.endpoints = endpoints;
     }
 
-    /// The first resource in the tree that has this id or is known to history by it. Only instances of the same clone
-    /// can share such a name, so any of them will do.
+    /// Returns the first resource in the tree that has this id or is known to history by it. Only instances of the same clone can
+    /// share such a name, so any of them will do.
     Optional<Resource> find(String id) {
         var byId = builder.inventoryBuilder.resource(id);
         var known = byHistoryId.get(id);
@@ -47,7 +48,7 @@ final class HistoryIdentity {
                 : byId;
     }
 
-    /// Every primitive that has this id or is known to history by it.
+    /// Returns every primitive that has this id or is known to history by it.
     List<Primitive> all(String id) {
         var found = new ArrayList<Primitive>(byHistoryId.getOrDefault(id, List.of()));
         for (Resource resource : builder.inventoryBuilder.resources(id)) {
@@ -57,7 +58,7 @@ final class HistoryIdentity {
         return found;
     }
 
-    /// The resource of this history; empty if it no longer exists.
+    /// Returns the resource of this history; empty if it no longer exists.
     Optional<Primitive> resourceOf(ResourceHistory history, NodeConditionBuilder node) {
         String id = history.id();
         var found =
@@ -133,7 +134,7 @@ final class HistoryIdentity {
         if (!migrations.contains(migration)) migrations.add(migration);
     }
 
-    /// The instance that the other end of a migration has already reported, unless it has turned out to be elsewhere.
+    /// Returns the instance that the other end of a migration has already reported, unless it has turned out to be elsewhere.
     private Optional<Primitive> migratingInstance(Clone clone, String base, Node here) {
         if (migrations.isEmpty()) return Optional.empty();
         return migrations.stream()
@@ -150,9 +151,9 @@ final class HistoryIdentity {
         return false;
     }
 
-    /// An instance that is already on this node, otherwise the first that is nowhere. If the node turns out to have two
-    /// of them, no unused instance is taken for the second. An instance that the other end of its migration has yet to
-    /// report is taken only if there is no other.
+    /// Chooses an instance that is already on this node, otherwise the first that is on no node. If the node turns out to have
+    /// two of them, no unused instance is taken for the second. An instance that the other end of its migration has yet to report
+    /// is taken only if there is no other.
     private Optional<Primitive> choose(Clone clone, String base, NodeConditionBuilder node) {
         Optional<Primitive> candidate = Optional.empty();
         Optional<Primitive> expected = Optional.empty();
@@ -182,7 +183,7 @@ final class HistoryIdentity {
         return builder.of(member).pending.filter(it -> it.node() != node).isPresent();
     }
 
-    /// The first node where it, or a member of it, is active or has a pending operation.
+    /// Returns the first node where the instance, or a member of it, is active or has a pending operation.
     private Optional<Node> whereIs(Resource instance) {
         if (instance instanceof Primitive primitive) {
             var activity = builder.of(primitive);

@@ -24,8 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Reads what one node has recorded of one resource: finds the resource, sorts and replays the entries, and handles
-/// failures.
+/// Reads one node's history of one resource: finds the resource, sorts and replays the entries, and handles failures.
 final class HistoryReader {
     private record Miss(Primitive resource, NodeConditionBuilder node, HistoryEntry probe) {}
 
@@ -76,7 +75,7 @@ final class HistoryReader {
                 && !context.counts().existOn(node.node);
     }
 
-    /// What [#replay] would come to, at a fraction of its cost.
+    /// Gives the same result as [#replay] for a resource that was only found absent, at a fraction of the cost.
     private void readAbsence(
             Primitive resource, NodeConditionBuilder node, ResourceHistory history) {
         var activity = builder.of(resource);
@@ -100,7 +99,7 @@ final class HistoryReader {
         }
         if (builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES))
             entries = HistoryOrder.withLateFailureLast(entries);
-        Optional<UnconfirmedFailure> alarm =
+        Optional<UnconfirmedFailure> unconfirmed =
                 node.online && !node.maintenance && !activity.maintenance && !activity.blocked
                         ? UnconfirmedFailureReader.read(
                                 builder.inventoryBuilder,
@@ -109,11 +108,11 @@ final class HistoryReader {
                                 history.id(),
                                 entries)
                         : Optional.empty();
-        if (alarm.isPresent()) entries = setAside(alarm.get(), node, entries);
+        if (unconfirmed.isPresent()) entries = setAside(unconfirmed.get(), node, entries);
         Set<HistoryEntry> rescheduled = new HashSet<>();
         var replay = new HistoryReplay(context, resource, node, rescheduled);
         for (HistoryEntry entry : entries) replay.read(entry);
-        if (alarm.isPresent()) replay.raiseToActive();
+        if (unconfirmed.isPresent()) replay.raiseToActive();
 
         if (ArrivalMonitor.isDue(entries)) activity.uncheckedOn = Optional.of(node.node);
         entries = ArrivalMonitor.withoutResults(entries);
@@ -132,26 +131,26 @@ final class HistoryReader {
         activity.missedAfterChange |= doubt.isPresent() || ChangeMonitor.isDenied(entries);
     }
 
-    /// @return the entries without the alarm, and without monitors whose failed first run has left them pending
+    /// @return the entries without the unconfirmed failure, and without monitors whose failed first run has left them pending
     private List<HistoryEntry> setAside(
-            UnconfirmedFailure alarm, NodeConditionBuilder node, List<HistoryEntry> entries) {
-        builder.alarms.add(alarm);
-        context.counts().discount(alarm);
-        if (alarm.isOpen()) builder.list(alarm.resource(), node, alarm.failures().getLast(), false);
+            UnconfirmedFailure unconfirmed, NodeConditionBuilder node, List<HistoryEntry> entries) {
+        builder.alarms.add(unconfirmed);
+        context.counts().discount(unconfirmed);
+        if (unconfirmed.isOpen()) builder.list(unconfirmed.resource(), node, unconfirmed.failures().getLast(), false);
         var counted = new ArrayList<>(entries);
-        counted.removeAll(alarm.failures());
-        if (!alarm.needsSteps()) return counted;
-        for (UnconfirmedFailure.Monitor monitor : alarm.monitors()) {
+        counted.removeAll(unconfirmed.failures());
+        if (!unconfirmed.needsSteps()) return counted;
+        for (UnconfirmedFailure.Monitor monitor : unconfirmed.monitors()) {
             counted.removeIf(it -> it.interval().equals(monitor.interval()) && it.isPending());
             builder.findings.add(
                     new RecoveryNeed.RecurringActive(
-                            alarm.resource(), node.node, Task.MONITOR, monitor.interval()));
+                            unconfirmed.resource(), node.node, Task.MONITOR, monitor.interval()));
         }
         return counted;
     }
 
-    /// What no node has found with its changed parameters may still run with the former ones. It is recovered by a stop
-    /// on each of them. Call this when all else is known.
+    /// Recovers the resources that no node has found with their changed parameters. They may still run with the former ones, so
+    /// they are stopped on each node that missed them. Call this when all else is known.
     void recoverMissed() {
         var lost =
                 misses.stream()
@@ -167,11 +166,11 @@ final class HistoryReader {
         }
     }
 
-    /// A node that must be fenced can't repeat a monitor, so its open alarms count as failures. Call this when all else is known.
+    /// A node that must be fenced can't repeat a monitor, so its unconfirmed failures count. Call this when all else is known.
     void confirmAlarmsOfUncleanNodes() {
-        for (UnconfirmedFailure alarm : builder.alarms)
-            if (alarm.isOpen() && builder.of(alarm.node()).unclean)
-                builder.of(alarm.resource()).failToStop();
+        for (UnconfirmedFailure unconfirmed : builder.alarms)
+            if (unconfirmed.isOpen() && builder.of(unconfirmed.node()).unclean)
+                builder.of(unconfirmed.resource()).failToStop();
         builder.alarms.removeIf(it -> builder.of(it.node()).unclean);
     }
 
@@ -198,7 +197,7 @@ final class HistoryReader {
                                         && !history.rescheduled().contains(it));
     }
 
-    /// Recurring operations since the last start are still active there.
+    /// Records that the recurring operations since the last start are still active on the node.
     private void noteRecurring(OperationHistory history) {
         for (HistoryEntry entry : history.sinceStart()) {
             if (!entry.interval().isRecurring()
@@ -211,7 +210,8 @@ final class HistoryReader {
         }
     }
 
-    /// The resource has migrated here since, and the probe that found it has replaced the stop that had ended this monitor.
+    /// Whether the resource has migrated here since the monitor ran, and the probe that found it has replaced the stop that had
+    /// ended this monitor.
     private boolean isFromFormerStay(HistoryEntry monitor, OperationHistory history) {
         return builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && history.entries().stream()

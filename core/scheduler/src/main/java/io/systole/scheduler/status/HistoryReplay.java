@@ -49,12 +49,12 @@ final class HistoryReplay {
         this.rescheduled = rescheduled;
     }
 
-    /// The most severe consequence of the failures that still count.
+    /// Returns the most severe consequence of the failures that still count.
     OnFail strategy() {
         return strategy;
     }
 
-    /// When the last failure happened, in epoch seconds, or −1.
+    /// Returns when the last failure happened, in epoch seconds, or −1.
     long lastFailureAt() {
         return lastFailure == null ? -1 : lastFailure.lastChange();
     }
@@ -94,7 +94,8 @@ final class HistoryReplay {
         evaluate(entry, result);
     }
 
-    /// It has replaced the start of a healthy resource in the history. Its answer concerns only the new parameters.
+    /// A [ChangeMonitor] has replaced the start of a healthy resource in the history. Its result concerns only the new
+    /// parameters.
     private void noteChangeCheck(HistoryEntry entry) {
         activity.role =
                 entry.expectedExitCode() == ExitCode.PROMOTED
@@ -114,8 +115,8 @@ final class HistoryReplay {
                 && !node.node.isPacemakerRemote();
     }
 
-    /// The result of the migration doesn't show where the resource runs; probes do. What failed there before it left or
-    /// came back no longer counts.
+    /// The result of the migration doesn't show where the resource runs; probes do. A failure on this node before the resource
+    /// left or came back no longer counts.
     private void noteWithoutEvaluation(HistoryEntry entry) {
         boolean left = entry.task().equals(Task.MIGRATE_TO) && entry.exitCode() == ExitCode.OK;
         if (left || entry.task().equals(Task.MIGRATE_FROM)) forgetFailure();
@@ -123,8 +124,7 @@ final class HistoryReplay {
         if (failed) builder.list(resource, node, entry, false);
     }
 
-    /// Whether an additional check after migration found the resource running but failed, and failures are only
-    /// reported.
+    /// Whether an [ArrivalMonitor] found the resource running but failed, and failures are only reported.
     private boolean isOnlyReported(HistoryEntry entry) {
         if (entry.isPending()) return true;
         return entry.exitCode() != ExitCode.NOT_RUNNING

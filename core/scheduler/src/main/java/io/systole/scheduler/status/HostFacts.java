@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The [HostFact]s that count: those of online hosts that will not be fenced, about VMs of libvirt and Xen that may run only once.
+/// Reads the [HostFact]s from node attributes, and derives where a VM is reported running and which hosts are unfit for it. A
+/// fact counts only if its host is online and will not be fenced, and if it is about a libvirt or Xen VM that may run only once.
 final class HostFacts {
     private record Report(Node host, HostFact fact) {}
 
@@ -49,7 +50,7 @@ final class HostFacts {
                 : List.of();
     }
 
-    /// Under either policy, one for each host.
+    /// Returns the valid reports that the VM runs, at most one for each host, under either policy.
     List<RunningReport> running(Primitive vm) {
         if (about(vm).isEmpty()) return List.of();
         var running = new LinkedHashMap<Node, RunningReport>();
@@ -120,7 +121,8 @@ final class HostFacts {
                 && homes.stream().anyMatch(home -> about(vm).contains(new Report(home, lacking)));
     }
 
-    /// A fact must not cause a fencing, or a stop for a shutdown. So it doesn't hold up a host that is out of time.
+    /// Whether a fact may keep a VM on this host. It must not cause fencing, or a stop for a shutdown, so it doesn't delay a host
+    /// that is out of time.
     boolean canWait(Node host) {
         var condition = builder.of(host);
         if (condition.isBeingEvacuated()) return false;

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The situation that the status section of a document describes.
+/// Implements [Situation] by interpreting the status section of a CIB. [#read] is the entry point of this package.
 public final class InterpretedStatus implements Situation {
     private final Inventory inventory;
     private final InventoryBuilder inventoryBuilder;

@@ -8,7 +8,7 @@ import io.systole.scheduler.situation.NodeCondition;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// What the state of a cluster node says about its membership.
+/// Decides from a cluster node's `node_state` in the CIB whether the node is online, still joining, or must be fenced.
 ///
 /// @param member   since when it has been a member (epoch seconds); 0: it isn't one, −1: it has never been seen
 /// @param online   positive if its controller is in the process group
@@ -25,7 +25,7 @@ record Membership(
 
     /// @param pending   still joining, so nothing may run there yet
     /// @param fencing   why it must be fenced, if it must
-    /// @param recheckAt when the result changes without a new document (epoch seconds)
+    /// @param recheckAt when the result changes without a new CIB (epoch seconds)
     record Assessment(
             boolean online,
             boolean pending,
@@ -118,7 +118,7 @@ record Membership(
         };
     }
 
-    /// It isn't expected to be a member: it is joining, or gone for good.
+    /// Assesses a node that isn't expected to be a member: it is joining, or gone for good.
     private Assessment judgeUnexpected(ClusterOptions options) {
         long timeout = options.nodePendingTimeout().roundedSeconds();
         var recheckAt = OptionalLong.empty();

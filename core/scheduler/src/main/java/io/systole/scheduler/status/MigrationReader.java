@@ -14,7 +14,8 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import java.util.Optional;
 
-/// Determines from both ends of a live migration where the resource is now.
+/// Determines by Pacemaker's rules where a resource is active, from the `migrate_to` and `migrate_from` entries on both ends of a
+/// live migration. [HistoryReplay] calls it for the entries that [ProbedMigrations] does not evaluate.
 ///
 /// Ignores entries that don't name both nodes, or that name another node than the one that recorded them.
 final class MigrationReader {
@@ -25,8 +26,8 @@ final class MigrationReader {
     private final OperationHistories status;
     private final ActivityRecorder recorder;
 
-    /// A node keeps only its last arrival, and Pacemaker takes that for the one of any departure by the same route. It also
-    /// takes a stop for done as soon as it has begun.
+    /// Whether the halves of a migration are matched by age. A node keeps only its last `migrate_from`, and Pacemaker pairs that
+    /// with any `migrate_to` by the same route. It also regards a stop as done as soon as it has begun.
     private final boolean comparesAges;
 
     MigrationReader(

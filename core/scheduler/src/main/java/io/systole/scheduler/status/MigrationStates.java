@@ -22,8 +22,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Derives the [MigrationState] and the leftovers of each resource, after all histories have been read. No other class makes a state.
-/// The first row that applies decides:
+/// Derives the [MigrationState] and the leftovers of each resource, after all histories have been read. No other class makes a
+/// state. The first row that applies decides:
 ///
 /// | finding | state |
 /// |---|---|
@@ -56,7 +56,7 @@ final class MigrationStates {
         this.backoff = new MigrationBackoff(status, builder.inventoryBuilder);
     }
 
-    /// Whether a migration of it had an uncertain result, and nodes will be probed for it.
+    /// Whether a migration of the resource had an uncertain result, and nodes will be probed for it.
     boolean isBeingSearched(Primitive resource) {
         return evidence.outcome(resource)
                 .map(MigrationStates::stateOf)
@@ -64,7 +64,7 @@ final class MigrationStates {
                 .isPresent();
     }
 
-    /// For what is inside a VM that is in doubt.
+    /// Returns the status for a resource inside a VM that is in doubt.
     static MigrationStatus waitingOn(Node node, MigrationStatus own) {
         var state = new MigrationState.Uncertain(node, List.of());
         return new MigrationStatus(
@@ -135,9 +135,9 @@ final class MigrationStates {
 
     // ---- After a failed migration.
 
-    /// Applies what the evidence says beyond the single nodes.
+    /// Applies the conclusions that need the histories of all nodes.
     ///
-    /// @return the doubt that remains
+    /// @return the state, if the resource remains in doubt
     private Optional<MigrationState> applyEvidence(Primitive resource) {
         var activity = builder.of(resource);
         // The migration is finished first. Then the resource is stopped where its probe has failed.
@@ -230,7 +230,7 @@ final class MigrationStates {
                 : Optional.of(new MigrationState.Uncertain(remaining, List.of(remaining)));
     }
 
-    /// It is assumed to run on a host that has no history of it.
+    /// Records the resource as running on a host that has no history of it.
     private void assumeActive(Primitive resource, Node node) {
         var activity = builder.of(resource);
         if (activity.active.contains(node)) return;
@@ -238,7 +238,7 @@ final class MigrationStates {
         new ActivityRecorder(builder).add(resource, builder.of(node), false);
     }
 
-    /// It must be stopped anyway. So it is stopped wherever it may run, and no node needs to be probed.
+    /// Stops a resource that must stop anyway wherever it may run, so no node needs to be probed.
     private static void stopWherever(ActivityBuilder activity, MigrationState doubt) {
         for (Node node : doubt.possibleNodes())
             if (!activity.active.contains(node) && !activity.danglingSources.contains(node))
@@ -267,7 +267,7 @@ final class MigrationStates {
 
     // ---- As recorded.
 
-    /// @param failures towards targets that are still avoided
+    /// @param failures the number of failed migrations to targets that are still avoided
     private MigrationState recorded(Primitive resource, int failures) {
         var activity = builder.of(resource);
         if (activity.halfDone.isPresent()) return awaitingArrival(activity.halfDone.get());
@@ -287,7 +287,7 @@ final class MigrationStates {
                         .orElse(NO_MIGRATION.state());
     }
 
-    /// Present if a [HiddenOperation] on its host may be a `migrate_to`.
+    /// Returns a state if a [HiddenOperation] on its host may be a `migrate_to`.
     private Optional<MigrationState> possiblyCopying(Primitive resource) {
         var activity = builder.of(resource);
         boolean canHaveBegun =
@@ -306,7 +306,8 @@ final class MigrationStates {
         return Optional.empty();
     }
 
-    /// A VM without a monitor looks like that after every rewrite of its history. It is doubted only if it would be stopped somewhere.
+    /// A VM without a monitor seems to have a hidden operation after every rewrite of its history. It is in doubt only if it
+    /// would be stopped somewhere.
     private boolean isWorthAProbe(Primitive resource) {
         var activity = builder.of(resource);
         return activity.failed

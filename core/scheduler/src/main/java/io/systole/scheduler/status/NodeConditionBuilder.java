@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The condition of a node while the status is being read.
+/// The mutable state of a node while the status is being read. It becomes a [NodeCondition].
 final class NodeConditionBuilder {
     final Node node;
     final List<Primitive> running = new ArrayList<>();
@@ -46,7 +46,7 @@ final class NodeConditionBuilder {
         return online && fencing.flatMap(FencingDemand::evacuateUntil).isPresent();
     }
 
-    /// It will be fenced, and nothing can leave it before.
+    /// Whether the node will be fenced without being evacuated first.
     boolean isLost() {
         return unclean && !isBeingEvacuated();
     }

@@ -4,7 +4,7 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 
-/// The meaning of an entry: its exit code compared with the expected one.
+/// The interpreted result of a history entry: its exit code compared with the expected one.
 ///
 /// @param observed what the exit code shows about the resource, whatever the operation was
 /// @param degraded it works, but may fail soon

@@ -29,7 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Corrects each node's history by what a failed or half-finished live migration means. [MigrationStates] draws the conclusions.
+/// Corrects the state that a node's history gives a resource after a failed or half-finished live migration, using the probe
+/// results of both ends. [MigrationStates] then derives the migration's state.
 ///
 /// In Pacemaker a failed migration is a failure of the resource, which is then stopped on both nodes: the histories are used
 /// as they are. Under `continuity` it is no failure: both ends are probed for the resource, and it stays where it runs. A
@@ -116,7 +117,7 @@ final class ProbedMigrations {
         return MigrationOptions.leavesFailureToPolicy(options);
     }
 
-    /// A node's history of one resource without obsolete entries.
+    /// Returns a node's history of one resource without obsolete entries.
     ///
     /// If the first run of a recurring monitor fails, it is recorded both as failed and as pending. The pending
     /// entry remains even when the resource has been found stopped since.
@@ -156,7 +157,8 @@ final class ProbedMigrations {
     }
 
     /// Whether a probe has found the resource running without problems, or it has migrated away. This cancels earlier failures.
-    /// The start that cancelled them may no longer be recorded: the probe's result replaces it, and a rewrite of the history drops it.
+    /// The start that cancelled them may no longer be recorded: the probe's result replaces it, and a rewrite of the history
+    /// drops it.
     boolean cancelsFailures(HistoryEntry entry) {
         return isEnabled
                 && (entry.isProbe() || entry.task().equals(Task.MIGRATE_TO))
@@ -196,7 +198,8 @@ final class ProbedMigrations {
         };
     }
 
-    /// Its monitor has missed it since the probe. For an unmanaged resource that is no failure, and no stop follows.
+    /// Whether the monitor of an unmanaged resource has found it stopped since the probe. That is no failure, and no stop
+    /// follows.
     private boolean hasEndedUnmanaged(Primitive resource, Node node) {
         if (!resource.options().unmanaged()) return false;
         var entries =
@@ -208,7 +211,7 @@ final class ProbedMigrations {
                 && entries.getLast().exitCode() == ExitCode.NOT_RUNNING;
     }
 
-    /// Whether only a failed probe, or a failed stop after it, indicates that it runs there, while it is known to
+    /// Whether only a failed probe, or a failed stop after it, indicates that the resource runs on the node, while it is known to
     /// run elsewhere.
     private boolean isOnlyFailedProbe(Primitive resource, Node node) {
         return resource.isUnique()
@@ -231,7 +234,7 @@ final class ProbedMigrations {
         return found == OnFail.FENCE ? found : OnFail.IGNORE;
     }
 
-    /// What the histories of all nodes say of its latest uncertain migration.
+    /// Returns the conclusion about the resource's latest uncertain migration, from the histories of all nodes.
     Optional<MigrationConclusion> outcome(Primitive resource) {
         // For a resource that may run only once, any node will do.
         var nodes =
@@ -241,12 +244,12 @@ final class ProbedMigrations {
         return nodes.stream().findFirst().flatMap(node -> outcome(resource, node));
     }
 
-    /// The nodes where only a failed probe points to it.
+    /// Returns the nodes on which a failed probe is the only sign of the resource.
     List<Node> failedProbes(Primitive resource) {
         return failedProbes.getOrDefault(resource, List.of());
     }
 
-    /// Whether it runs on that end of its half-finished migration; empty without a later report from there.
+    /// Whether the resource runs on that end of its half-finished migration; empty without a later report from there.
     Optional<Boolean> runsOn(Primitive resource, Node end, MigrationAttempt attempt) {
         return uncertainMigrations.runsOn(
                 subject(resource, end), end, attempt.source(), attempt.target());

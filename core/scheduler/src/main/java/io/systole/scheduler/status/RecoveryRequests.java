@@ -5,7 +5,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.RecoveryNeed;
 
-/// Requests the stops and demotions that recovery needs.
+/// Records the stops and demotions that failed resources need as [RecoveryNeed]s, while the status is being read.
 final class RecoveryRequests {
     private final SituationBuilder builder;
     private final FencingDemands fencing;

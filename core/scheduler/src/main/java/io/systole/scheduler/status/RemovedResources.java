@@ -5,7 +5,7 @@ import io.systole.model.Score;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.situation.ScoreChange;
 
-/// Resources that were removed from the configuration, but have run on a node: they are stopped, or left alone if
+/// Adds the resources that have a history on a node but are no longer configured (orphans). They are stopped, or left alone if
 /// `stop-orphan-resources` is false.
 final class RemovedResources {
     private final SituationBuilder builder;

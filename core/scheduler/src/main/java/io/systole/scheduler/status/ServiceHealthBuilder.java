@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Compares the note of a failed check with the histories, which have the results of `migration-check`.
+/// Derives a VM's [ServiceHealth] from the failed service check that its meta-attribute records, and from the results of
+/// `migration-check` in its histories.
 final class ServiceHealthBuilder {
 
     private final Primitive resource;

@@ -21,8 +21,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/// Reads the status in this order: the states of cluster nodes; the histories of all nodes, those of remote and guest
-/// nodes as soon as their hosts' histories show that they are up; finally what was deferred.
+/// Runs the steps that read a CIB's status section, in this order: the states of cluster nodes; the histories of all nodes, those
+/// of remote and guest nodes as soon as their hosts' histories show that they are up; finally the steps that need all histories.
 final class StatusReading {
     private final InventoryBuilder inventoryBuilder;
     private final SituationBuilder builder;

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Compares the histories of a VM with what the hypervisors report, and corrects where it counts as running.
+/// Finds stray guests: compares the histories of a VM with the hypervisors' reports, and corrects where the VM counts as running.
 record StrayGuests(SituationBuilder builder, OperationHistories status, HostFacts facts) {
 
     /// @param host where it counts as running
     record Finding(Node host, List<RunningReport> reports, List<Node> toProbe) {}
 
-    /// Empty if the histories explain all reports, or will do so when a migration or its probes have ended.
+    /// Returns empty if the histories explain all reports, or will do so when a migration or its probes have ended.
     Optional<Finding> find(Primitive vm, MigrationStatus known) {
         List<RunningReport> reports = facts.running(vm);
         var activity = builder.of(vm);
@@ -53,7 +53,7 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
         return Optional.of(finding);
     }
 
-    /// A probe that finds a second copy has both restarted. So the hosts on which it has failed must first deny it.
+    /// If a probe finds a second copy, both are restarted. So the hosts on which the VM has failed must first report it absent.
     private List<Node> toProbe(Primitive vm, RunningReport stray) {
         var activity = builder.of(vm);
         var others = activity.active.stream().filter(it -> it != stray.host()).toList();
