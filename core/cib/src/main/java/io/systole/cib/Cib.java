@@ -12,8 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The CIB (cluster information base): its configuration and status as records, and the tree they were read
-/// from (`root`).
+/// A parsed CIB (cluster information base): its configuration and status as records, and the tree they were read from (`root`).
 public final class Cib implements Attributed {
     private final Element root;
     private final Configuration configuration;
@@ -43,7 +42,7 @@ public final class Cib implements Attributed {
         return configuration;
     }
 
-    /// Made on first use, because the scheduler does not need it.
+    /// Returns how the resources are nested. The tree is built on first use, because the scheduler does not need it.
     public ResourceTree resources() {
         ResourceTree tree = resources;
         if (tree == null) {
@@ -57,7 +56,7 @@ public final class Cib implements Attributed {
         return status;
     }
 
-    /// The version of Pacemaker for which the document is read and planned.
+    /// Returns the version of Pacemaker for which the CIB is read and planned.
     public PacemakerVersion pacemaker() {
         return pacemaker;
     }
@@ -67,7 +66,7 @@ public final class Cib implements Attributed {
         return root.attributes();
     }
 
-    /// Whether reading it has followed an `id-ref`.
+    /// Whether an `id-ref` was followed while this CIB was read.
     public boolean hasReferences() {
         return hasReferences;
     }
@@ -80,7 +79,7 @@ public final class Cib implements Attributed {
         return attribute("crm_feature_set");
     }
 
-    /// The time for which the document was saved, if it records one.
+    /// Returns the time for which the CIB was saved, if it records one.
     public Optional<Instant> executionDate() {
         return attribute("execution-date")
                 .flatMap(text -> {

@@ -2,7 +2,7 @@ package io.systole.cib;
 
 import java.util.Comparator;
 
-/// A problem in a document: where it is, what is wrong, what happens to the faulty part, and how to fix it.
+/// An error or warning about a CIB: where it is, what is wrong, what happens to the faulty part, and how to fix it.
 ///
 /// @param line        the line on which the faulty element begins, or 0 if the problem has no single place
 /// @param consequence what happens to the faulty part, as a sentence: `The colocation is ignored.`
@@ -12,13 +12,13 @@ public record Problem(
     public static final Comparator<Problem> BY_LINE = Comparator.comparingInt(Problem::line);
 
     public enum Severity {
-        /// The document does not do what was intended.
+        /// The CIB does not do what was intended.
         ERROR,
         /// The part is ignored, or a default is used instead. The rest is used.
         WARNING
     }
 
-    /// A problem that keeps the whole document from being used.
+    /// Creates a problem that keeps the whole CIB from being used.
     public static Problem refusal(String file, int line, String what, String advice) {
         return new Problem(file, line, Severity.ERROR, what, "The CIB is invalid.", advice);
     }
@@ -27,8 +27,8 @@ public record Problem(
         return severity == Severity.ERROR;
     }
 
-    /// `web.xml:41  colocation 'web-with-db': there is no resource 'db1'`, and on a second line the consequence
-    /// and the advice.
+    /// Formats the problem as `web.xml:41  colocation 'web-with-db': there is no resource 'db1'`, and on a second line the
+    /// consequence and the advice.
     @Override
     public String toString() {
         String place = (line > 0 ? file + ":" + line : file) + "  ";

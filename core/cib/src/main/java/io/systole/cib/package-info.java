@@ -1,6 +1,6 @@
 /// The CIB (cluster information base), a cluster's configuration and status, as records.
 ///
-/// The packages below read, write and check it, and evaluate its rules.
+/// The packages below read, write and validate it, and evaluate its rules.
 @NullMarked
 package io.systole.cib;
 

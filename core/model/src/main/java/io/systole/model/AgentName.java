@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The agent that operates a resource: `ocf:heartbeat:IPaddr2`, `stonith:fence_ipmilan`, `systemd:nginx`. The
+/// The name of the agent that operates a resource: `ocf:heartbeat:IPaddr2`, `stonith:fence_ipmilan`, `systemd:nginx`. The
 /// provider is empty if the standard has none.
 public record AgentName(String standard, String provider, String type) {
     public boolean isOcf() {
@@ -46,7 +46,7 @@ public record AgentName(String standard, String provider, String type) {
         return isOcf() && (type.equals("VirtualDomain") || type.equals("Xen"));
     }
 
-    /// Whether it is known to have no live migration, like the agents of addresses, file systems and daemons.
+    /// Whether the agent is known to have no live migration, like the agents of addresses, file systems and daemons.
     public boolean neverMigrates() {
         return !isOcf()
                 || (provider.matches("heartbeat|linbit|suse")
@@ -61,7 +61,7 @@ public record AgentName(String standard, String provider, String type) {
                 || List.of("storage-mon", "sysinfo", "azure-events-az").contains(name);
     }
 
-    /// The value of the parameter by which the agent of a virtual machine knows its guest.
+    /// Returns the parameter value by which `VirtualDomain` or `Xen` identifies its guest.
     public Optional<String> guest(Map<String, String> parameters) {
         if (!isLibvirtOrXen()) return Optional.empty();
         return Stream.of("name", "config", "xmfile")
@@ -88,7 +88,7 @@ public record AgentName(String standard, String provider, String type) {
         return supportsUniqueClones();
     }
 
-    /// `standard:type`, or `standard:provider:type` for OCF agents.
+    /// Returns `standard:type`, or `standard:provider:type` for OCF agents.
     @Override
     public String toString() {
         return isOcf() && !provider.isEmpty()

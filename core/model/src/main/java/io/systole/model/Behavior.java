@@ -1,7 +1,7 @@
 package io.systole.model;
 
-/// A rule in which the policy `continuity` differs from Pacemaker's scheduler. Code asks [Policy#has], so a search for
-/// the constant finds all parts of the rule. Each constant has a row in ARCHITECTURE.md.
+/// A scheduling rule in which the policy `continuity` differs from Pacemaker's scheduler. Code calls [Policy#has], so a search
+/// for the constant finds all parts of the rule. Each constant has a row in ARCHITECTURE.md.
 public enum Behavior {
     /// After a failed migration, probes find out where the VM runs; then it tries another target.
     PROBE_AFTER_FAILED_MIGRATION,
@@ -51,7 +51,7 @@ public enum Behavior {
     KEEP_BESIDE_BLOCKED,
     /// No action waits forever for itself or for one that can't run.
     RESOLVE_STUCK_ACTIONS,
-    /// Steps that the plan check objects to are left out, and the graph carries notes for the next plan.
+    /// Steps that plan verification objects to are left out, and the graph carries notes for the next plan.
     CHECK_PLAN,
     /// A guest node stays up while its VM migrates.
     KEEP_GUEST_NODES,

@@ -8,7 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// One change as each tool makes it, ready for the shell. A command is empty where the tool has none.
+/// The shell commands that make one configuration change, in the syntax of `systole`, pcs, crmsh and Pacemaker's own tools.
+/// They are shown to operators as advice. A command is empty if its tool can't make the change.
 public record Commands(String systole, String pcs, String crmsh, String pacemaker) {
     public static final Commands NONE = new Commands("", "", "", "");
     private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
@@ -41,7 +42,7 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
                 .with(node, name, amount);
     }
 
-    /// A command line that is the same whichever tool is installed.
+    /// Creates a command line that is the same whichever tool is installed.
     public static Commands of(String line) {
         return new Commands("", "", "", line);
     }
@@ -73,7 +74,7 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
                 .collect(joining(" "));
     }
 
-    /// The tool's command, or else one that needs neither pcs nor crmsh.
+    /// Returns the tool's command, or else one that needs neither pcs nor crmsh.
     public String in(Tool tool) {
         String own =
                 switch (tool) {
@@ -84,13 +85,13 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
         return own.isEmpty() ? preferringSystole(Tool.PACEMAKER) : own;
     }
 
-    /// Systole's command, or else the tool's.
+    /// Returns Systole's command, or else the tool's.
     public String preferringSystole(Tool tool) {
         if (!systole.isEmpty()) return systole;
         return tool == Tool.PACEMAKER ? pacemaker : in(tool);
     }
 
-    /// Alternative lines that each make all the changes: Systole's own first, if it has a command for any of them.
+    /// Returns alternative lines that each make all the changes: Systole's own first, if it has a command for any of them.
     public static List<String> alternatives(List<Commands> all) {
         String own = all.stream().anyMatch(it -> !it.systole.isEmpty()) ? portable(all) : "";
         return Stream.of(own, line(all, it -> it.in(Tool.PCS)), line(all, it -> it.in(Tool.CRMSH)))
@@ -99,7 +100,7 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
                 .toList();
     }
 
-    /// One line that makes all the changes and needs neither pcs nor crmsh; empty if all is to be done by hand.
+    /// Returns one line that makes all the changes and needs neither pcs nor crmsh; empty if they must all be made by hand.
     public static String portable(List<Commands> all) {
         return line(all, it -> it.preferringSystole(Tool.PACEMAKER));
     }

@@ -3,7 +3,7 @@ package io.systole.model;
 import java.util.List;
 import java.util.Optional;
 
-/// Whether an operation could be run (`op-status`), as opposed to the exit code of its agent.
+/// The execution status of an operation (`op-status`): whether it could be run, as opposed to the exit code of its agent.
 public enum ExecutionStatus {
     PENDING(-1, "Pending"),
     DONE(0, "Done"),
@@ -19,7 +19,7 @@ public enum ExecutionStatus {
     NO_FENCE_DEVICE(10, "No fence device"),
     NO_SECRETS(11, "CIB secrets unavailable");
 
-    /// Begins with code −1.
+    /// The constants in the order of their codes, beginning with −1.
     private static final List<ExecutionStatus> BY_CODE = List.of(values());
 
     private final int code;

@@ -1,10 +1,10 @@
 package io.systole.model;
 
-/// The names of clone instances: `web:0`.
+/// Parses the names of clone instances, such as `web:0`.
 public final class InstanceName {
     private InstanceName() {}
 
-    /// The name without the number of the instance.
+    /// Returns the name without the number of the instance.
     public static String base(String name) {
         int colon = name.lastIndexOf(':');
         if (colon < 0 || colon == name.length() - 1) return name;

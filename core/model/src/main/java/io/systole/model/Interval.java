@@ -33,14 +33,14 @@ public record Interval(long millis) {
         return Duration.ofMillis(Math.min(millis, Integer.MAX_VALUE));
     }
 
-    /// In whole seconds, to compare with epoch times. 1 … 999 ms count as one second; longer intervals are
+    /// Returns the interval in whole seconds, to compare with epoch times. 1 … 999 ms count as one second; longer intervals are
     /// rounded.
     public long roundedSeconds() {
         if (millis > 0 && millis < 1000) return 1;
         return (millis + 500) / 1000;
     }
 
-    /// As Pacemaker prints it: `0s`, `10s`, `1m`, `1m30s`, `500ms`.
+    /// Formats the interval as Pacemaker prints it: `0s`, `10s`, `1m`, `1m30s`, `500ms`.
     public String readable() {
         var duration = toDuration();
         var text = new StringBuilder();
@@ -88,7 +88,7 @@ public record Interval(long millis) {
         }
     }
 
-    /// `PnYnMnWnDTnHnMnS`, with 365 days to a year and 30 to a month.
+    /// Parses `PnYnMnWnDTnHnMnS`, with 365 days to a year and 30 to a month.
     private static final class IsoDuration {
         static Optional<Long> seconds(String text) {
             long total = 0;
@@ -114,7 +114,7 @@ public record Interval(long millis) {
             return any ? Optional.of(total) : Optional.empty();
         }
 
-        /// Seconds in a unit, or 0 if there is no such unit. Hours and seconds need no `T` before them, because
+        /// Returns the seconds in a unit, or 0 if there is no such unit. Hours and seconds need no `T` before them, because
         /// `P30S` is common and unambiguous.
         private static long unit(char letter, boolean time) {
             return switch (letter) {

@@ -56,7 +56,7 @@ public final class LenientParser {
         };
     }
 
-    /// False also if the text is not a truth value.
+    /// Returns whether the text means true; false if it is not a truth value.
     public static boolean isTrue(String text) {
         return bool(text).orElse(false);
     }
@@ -67,7 +67,7 @@ public final class LenientParser {
         return Math.clamp(value, minimum, Integer.MAX_VALUE);
     }
 
-    /// From 1 to 100, with or without `%`.
+    /// Reads a percentage from 1 to 100, with or without `%`.
     public static Optional<Integer> percent(String text) {
         return Optional.of(text.strip())
                 .filter(it -> it.matches("([1-9]\\d?|100)%?"))

@@ -3,7 +3,7 @@ package io.systole.model;
 import java.util.Collection;
 import java.util.List;
 
-/// Names in a sentence: `web, shop and db`; of many, `web, shop, db and 4 more`.
+/// Joins names for use in a sentence: `web, shop and db`, or for a long list `web, shop, db and 4 more`.
 public final class NameList {
     private static final int MOST = 4;
 
@@ -13,7 +13,7 @@ public final class NameList {
         return and(things, MOST);
     }
 
-    /// Where more than the usual few matter.
+    /// Joins the names, and abbreviates the list only if it has more than `most`.
     public static String and(Collection<?> things, int most) {
         return of(things, "and", most);
     }

@@ -2,7 +2,7 @@ package io.systole.model;
 
 import java.util.Optional;
 
-/// Names one operation of one resource: `web_monitor_10000`.
+/// The key that identifies one operation of one resource: `web_monitor_10000`.
 public record OperationKey(String resource, TaskName task, long intervalMillis) {
     private static final String[] PREFIXES = {
         "confirmed-post_notify", "confirmed-pre_notify", "post_notify", "pre_notify"

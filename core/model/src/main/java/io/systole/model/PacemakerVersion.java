@@ -3,16 +3,16 @@ package io.systole.model;
 import java.util.Map;
 import java.util.Optional;
 
-/// The Pacemaker that runs a cluster, and all in which its releases differ for Systole.
+/// The Pacemaker release that a cluster runs. Its methods cover all differences between releases that matter to Systole.
 ///
-/// @param concurrentFencingBuiltIn a 2.x that was built with `default-concurrent-fencing`; only its programs reveal that
+/// @param concurrentFencingBuiltIn whether it is a 2.x built with `default-concurrent-fencing`; only its programs reveal that
 public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn) {
     private static final Version V2_1_5 = Version.parse("2.1.5");
     private static final Version V2_1_8 = Version.parse("2.1.8");
     private static final Version V3 = Version.parse("3");
     private static final Version V3_0_1 = Version.parse("3.0.1");
 
-    /// The newest that Systole knows. It also counts where no version is named.
+    /// The newest release that Systole knows. It is also assumed if no version is given.
     public static final PacemakerVersion NEWEST =
             new PacemakerVersion(Version.parse("3.0.2"), false);
 
@@ -42,23 +42,25 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
                 .map(it -> new PacemakerVersion(it.release, concurrent));
     }
 
-    /// The name to write instead, if this release does not know the cluster option by that name yet.
+    /// Returns the old name of a cluster option, if this release does not know the given name yet.
     public Optional<String> nameInsteadOf(String option) {
         return release.above(V3_0_1)
                 ? Optional.empty()
                 : Optional.ofNullable(OLD_OPTION_NAMES.get(option));
     }
 
-    /// As the transient attribute `#feature-set`.
+    /// Whether each host records its feature set in the transient attribute `#feature-set`.
     public boolean recordsFeatureSetOfEachHost() {
         return !release.below(V2_1_5);
     }
 
-    /// Earlier, a migration is recorded as the last operation, where the next probe replaces it.
+    /// Whether a migration has its own history entry. Older releases record it as the last operation, where the next probe
+    /// replaces it.
     public boolean recordsMigrationsSeparately() {
         return !release.below(V2_1_5);
     }
 
+    /// Whether parameter digests use the XML escaping of releases up to 2.1.7.
     public boolean hashesOldEscapes() {
         return release.below(V2_1_8);
     }
@@ -68,7 +70,7 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
         return !release.below(V3);
     }
 
-    /// The classes `nagios` and `upstart`, and bundles of `rkt`.
+    /// Whether it supports the classes `nagios` and `upstart`, and bundles of `rkt`.
     public boolean runsLegacyResources() {
         return release.below(V3);
     }
@@ -81,7 +83,7 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
         return concurrentFencingBuiltIn || !release.below(V3);
     }
 
-    /// Whether its daemons send long messages in parts, instead of packing them.
+    /// Whether its daemons send long messages in parts, instead of compressing them.
     public boolean sendsMessagesInParts() {
         return !release.below(V3_0_1);
     }

@@ -11,8 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/// The digest of the parameters an operation ran with (`op-digest`). It reveals later changes of the
-/// parameters.
+/// Computes the digest of the parameters that an operation ran with (`op-digest`), which reveals later changes of them.
 ///
 /// MD5, in lower-case hex, of a space, an element `parameters` with its attributes sorted by name, and a line
 /// feed.
@@ -33,8 +32,7 @@ public final class ParameterDigest {
 
     private ParameterDigest() {}
 
-    /// The attributes that the digest covers: the agent's parameters and, for a recurring operation, its
-    /// timeout.
+    /// Returns the attributes that the digest covers: the agent's parameters and, for a recurring operation, its timeout.
     public static NavigableMap<String, String> parametersAmong(
             Map<String, String> attributes, boolean recurring) {
         var parameters = new TreeMap<String, String>();
@@ -50,7 +48,8 @@ public final class ParameterDigest {
         return !name.startsWith(META_PREFIX) && !NOT_PARAMETERS.contains(name);
     }
 
-    /// The digests of the same parameters by both rules. Histories outlast an upgrade, so either may be recorded.
+    /// The digests of the same parameters by the current and the old rule of XML escaping. Histories outlast an upgrade, so
+    /// either may be recorded.
     ///
     /// @param old as Pacemaker calculates it until 2.1.7
     public record Either(String current, String old) {

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// How the scheduler decides: a name, and the [Behavior]s in which it differs from Pacemaker's scheduler.
+/// A scheduling policy: a name, and the [Behavior]s in which it differs from Pacemaker's scheduler.
 ///
-/// Policies are compared by identity. Code that plans asks [#has] instead.
+/// Policies are compared by identity. Code that plans calls [#has] instead.
 public final class Policy {
-    /// By the rules of Pacemaker's own scheduler.
+    /// Decides by the rules of Pacemaker's own scheduler.
     public static final Policy PACEMAKER = new Policy("pacemaker", EnumSet.noneOf(Behavior.class));
 
-    /// Like Pacemaker, but does not interrupt a running virtual machine if that can be avoided.
+    /// Like Pacemaker, but does not interrupt a running VM if that can be avoided.
     public static final Policy CONTINUITY = new Policy("continuity", EnumSet.allOf(Behavior.class));
 
     private final String name;
@@ -23,7 +23,7 @@ public final class Policy {
         this.behaviors = behaviors;
     }
 
-    /// The policies that users can choose.
+    /// Returns the policies that users can choose.
     public static List<Policy> values() {
         return List.of(PACEMAKER, CONTINUITY);
     }
@@ -36,14 +36,14 @@ public final class Policy {
         return behaviors.contains(behavior);
     }
 
-    /// For tests that show what a behavior is needed for.
+    /// Returns this policy without one behavior, for tests that show why the behavior is needed.
     public Policy without(Behavior behavior) {
         var rest = EnumSet.copyOf(behaviors);
         rest.remove(behavior);
         return new Policy(name + " without " + behavior, rest);
     }
 
-    /// The name in options and in JSON.
+    /// Returns the name used in options and in JSON.
     @Override
     public String toString() {
         return name;

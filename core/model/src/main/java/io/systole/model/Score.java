@@ -2,7 +2,7 @@ package io.systole.model;
 
 import java.util.Optional;
 
-/// How strongly a resource prefers a node.
+/// A Pacemaker score, such as how strongly a resource prefers a node.
 ///
 /// 1,000,000 is INFINITY, which stays INFINITY whatever is added to it, except that INFINITY plus −INFINITY is
 /// −INFINITY: a ban outweighs any preference.
@@ -56,7 +56,7 @@ public record Score(int points) implements Comparable<Score> {
         return points < 0;
     }
 
-    /// INFINITY or −INFINITY: a requirement rather than a preference.
+    /// Whether this is INFINITY or −INFINITY: a requirement rather than a preference.
     public boolean isMandatory() {
         return isInfinity() || isMinusInfinity();
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// with its neighbour: one letter in names of up to five letters, two in names of up to eight, three in longer
 /// ones.
 public final class SpellingSuggestion {
-    /// Limits the time that a document with many unknown names takes.
+    /// Limits the time that a CIB with many unknown names takes.
     private static final int MAX_GUESSES = 200;
 
     private final Collection<String> known;
@@ -20,7 +20,7 @@ public final class SpellingSuggestion {
         this.known = known;
     }
 
-    /// `Maybe you mean 'db'.`, or nothing.
+    /// Returns advice such as `Maybe you mean 'db'.`, or an empty string.
     public String advice(String misspelled) {
         return nearest(misspelled).map("Maybe you mean '%s'."::formatted).orElse("");
     }
@@ -47,7 +47,7 @@ public final class SpellingSuggestion {
         return misspelled.length() <= 8 ? 2 : 3;
     }
 
-    /// The number of letters that are added, missing, wrong or swapped with their neighbour.
+    /// Returns the edit distance: the number of letters that are added, missing, wrong or swapped with their neighbour.
     static int changes(String a, String b) {
         int[] before = new int[b.length() + 1];
         int[] above = new int[b.length() + 1];

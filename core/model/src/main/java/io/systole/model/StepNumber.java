@@ -1,6 +1,6 @@
 package io.systole.model;
 
-/// The number of a step in a transition, with a note for later transitions.
+/// Encodes and decodes the notes for later plans that the scheduler stores in the number of a transition step.
 ///
 /// Pacemaker's controller records the number of the step with its result. That is all it keeps from the
 /// scheduler between two transitions. The scheduler chooses the numbers, so it writes the note into the digits
@@ -10,9 +10,9 @@ package io.systole.model;
 /// |---|---|
 /// | none | up to 499,999 |
 /// | how many live migrations to a host have failed in a row, including this one if it fails | 1,000,000 × failures more |
-/// | in a recurring monitor instead: how far a second opinion has come | 1,000,000 × its code more |
+/// | in a recurring monitor instead: the state of a monitor retry | 1,000,000 × its code more |
 /// | the step checks a resource after its live migration, at an OCF check level | 1,000,000,000 + 1,000,000 × level more |
-/// | the step asks for a resource with its changed parameters | 2,100,000,000 + 1,000,000 × question more |
+/// | the step monitors a resource with its changed parameters | 2,100,000,000 + 1,000,000 × question more |
 /// | the probe is repeated because another host has lost its history | 2,120,000,000 more |
 /// | beside any of these: the resource has not been started since its parameters changed | 500,000 more |
 public record StepNumber(int number, Note note) {
@@ -28,14 +28,14 @@ public record StepNumber(int number, Note note) {
     public sealed interface Note {
         record None() implements Note {}
 
-        /// Of a recurring monitor that was started because of an alarm.
+        /// The note of a recurring monitor that was started again because of an unconfirmed failure.
         ///
-        /// @param alarms   how many have come in a row
-        /// @param question the number of the question that this monitor asks; 0 after the answer
-        /// @param failures the monitor's fail count without the alarm
+        /// @param alarms   how many unconfirmed failures have occurred in a row
+        /// @param question the number of this retry; 0 once a retry has answered
+        /// @param failures the monitor's fail count without the unconfirmed failure
         record MonitorRetry(int alarms, int question, int failures) implements Note {
 
-            /// The meta-attribute of the step that has the code.
+            /// The meta-attribute of the step that holds the [#code].
             public static final String META = "second_opinion";
 
             public static final int MOST_ALARMS = 3;
@@ -44,7 +44,7 @@ public record StepNumber(int number, Note note) {
             /// Stands for all higher counts, too.
             public static final int MANY_FAILURES = 23;
 
-            /// From 1 to 960.
+            /// Encodes the note as a number from 1 to 960.
             public int code() {
                 return 1
                         + (failures * (MOST_ALARMS + 1) + alarms) * (MOST_QUESTIONS + 1)
@@ -64,7 +64,7 @@ public record StepNumber(int number, Note note) {
 
         record ArrivalCheck(int level) implements Note {}
 
-        /// @param question counts from 1; 0 if the step only tells the host the parameters
+        /// @param question the number of the check, from 1; 0 if the step only passes the new parameters to the host
         record ChangeCheck(int question) implements Note {}
 
         record RepeatedProbe() implements Note {}
@@ -72,21 +72,21 @@ public record StepNumber(int number, Note note) {
         Note NONE = new None();
     }
 
-    /// The note in the number of a recurring operation.
+    /// Returns the note in the step number of a recurring operation.
     public static Note noteInRecurring(long written) {
         Note note = noteIn(written);
         if (note instanceof Note.MigrationFailures(int code)) return Note.MonitorRetry.of(code);
         return note instanceof Note.ChangeCheck ? note : Note.NONE;
     }
 
-    /// The number as it is written. From a million on, a number has no room for a note.
+    /// Returns the number with the note encoded in it. From a million on, a number has no room for a note.
     public int written() {
         if (number >= NOTE_UNIT) return number;
         return switch (note) {
             case Note.None _ -> number;
             case Note.RepeatedProbe _ -> number + REPEATED_PROBE;
             case Note.ChangeCheck(int question) -> number + CHANGE_CHECK + NOTE_UNIT * question;
-            case Note.MonitorRetry opinion -> number + NOTE_UNIT * opinion.code();
+            case Note.MonitorRetry retry -> number + NOTE_UNIT * retry.code();
             case Note.MigrationFailures(int inARow) ->
                     number + NOTE_UNIT * Math.min(inARow, MAX_FAILURES);
             case Note.ArrivalCheck(int level) ->
@@ -94,7 +94,7 @@ public record StepNumber(int number, Note note) {
         };
     }
 
-    /// The same for a resource that has not been started since its parameters changed.
+    /// Returns this number with the mark for a resource that has not been started since its parameters changed.
     public StepNumber kept() {
         return new StepNumber(number + KEPT, note);
     }

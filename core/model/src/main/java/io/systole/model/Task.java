@@ -3,7 +3,7 @@ package io.systole.model;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The tasks that the scheduler and the executors know.
+/// The operations and events that the scheduler and Pacemaker's executors know, such as `start` and `monitor`.
 public enum Task implements TaskName {
     START("start"),
     RUNNING("running"),

@@ -2,20 +2,21 @@ package io.systole.model;
 
 import java.util.Optional;
 
-/// The name of a task: a known {@link Task}, or any other name in a document. Its text is the name as written
-/// in documents.
+/// The name of an operation: a known {@link Task}, or any other name found in a CIB. `toString` returns it as the CIB spells
+/// it.
 public sealed interface TaskName permits Task, OtherTask {
+    /// Returns the [Task] of this name if there is one, else a wrapper of the text.
     static TaskName of(String text) {
         Task known = Task.BY_TEXT.get(text);
         return known == null ? new OtherTask(text) : known;
     }
 
-    /// Either half of a live migration.
+    /// Whether this is either half of a live migration.
     default boolean isMigration() {
         return this == Task.MIGRATE_TO || this == Task.MIGRATE_FROM;
     }
 
-    /// Whether it changes where or in which role a resource runs, as a monitor does not.
+    /// Whether the task changes where or in which role a resource runs. A monitor does not.
     default boolean changesState() {
         return switch (this) {
             case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE -> true;
@@ -23,8 +24,8 @@ public sealed interface TaskName permits Task, OtherTask {
         };
     }
 
-    /// The event that all instances of a group or clone have completed the task: `running` for `start`. A task
-    /// without such an event returns itself.
+    /// Returns the event that all instances of a group or clone have completed the task: `running` for `start`. A task without
+    /// such an event returns itself.
     default TaskName completion() {
         return switch (this) {
             case Task.START -> Task.RUNNING;
@@ -36,8 +37,7 @@ public sealed interface TaskName permits Task, OtherTask {
         };
     }
 
-    /// The task of each instance that leads to this event: `start` for `running`. Any other task returns
-    /// itself.
+    /// Returns the task of each instance that leads to this event: `start` for `running`. Any other task returns itself.
     default TaskName atomic() {
         return switch (this) {
             case Task.RUNNING -> Task.START;
@@ -49,7 +49,7 @@ public sealed interface TaskName permits Task, OtherTask {
         };
     }
 
-    /// The opposite task, if there is one.
+    /// Returns the opposite task, if there is one.
     default Optional<TaskName> inverse() {
         return switch (this) {
             case Task.START -> Optional.of(Task.STOP);

@@ -1,6 +1,6 @@
 package io.systole.model;
 
-/// A tool that changes a cluster's configuration.
+/// A command-line tool that changes a cluster's configuration.
 public enum Tool {
     PCS,
     CRMSH,

@@ -1,7 +1,6 @@
 package io.systole.model;
 
-/// Escapes attribute values exactly as Pacemaker does, because parameter digests and recorded graphs depend on
-/// it.
+/// Escapes XML attribute values exactly as Pacemaker does, because parameter digests and recorded graphs depend on it.
 public final class XmlText {
     private XmlText() {}
 
@@ -24,7 +23,7 @@ public final class XmlText {
         else escape(text, value);
     }
 
-    /// As Pacemaker escapes until 2.1.7. From the first character outside ASCII on, it escapes nothing.
+    /// Escapes as Pacemaker does until 2.1.7. From the first character outside ASCII on, it escapes nothing.
     static void appendOldEscaped(StringBuilder text, String value) {
         int at = 0;
         for (; at < value.length() && value.charAt(at) < 0x80; at++) {

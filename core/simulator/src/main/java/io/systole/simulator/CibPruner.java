@@ -7,11 +7,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Removes the histories of resources from nodes on which they do not run.
+/// Shrinks a CIB for faster simulations, by removing the histories of resources from nodes on which they do not run.
 ///
-/// Every node probes each resource once. In a large cluster, the results are nine tenths of the document, but
-/// they don't change what an event interrupts. Without them the nodes would be probed again, so probes are
-/// disabled.
+/// Every node probes each resource once. In a large cluster, the results are nine tenths of the CIB, but they don't change what
+/// an event interrupts. Without them the nodes would be probed again, so probes are disabled.
 public final class CibPruner {
     private CibPruner() {}
 
@@ -28,7 +27,7 @@ public final class CibPruner {
         return CibReader.understand(root, cib.pacemaker());
     }
 
-    /// Ids of resources that are not cloned and have not migrated on any node.
+    /// Returns the ids of the resources that are not cloned and have not migrated on any node.
     private static Set<String> removable(Element root) {
         var removable = new HashSet<String>();
         root.child("configuration")

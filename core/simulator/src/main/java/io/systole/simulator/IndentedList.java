@@ -1,7 +1,7 @@
 package io.systole.simulator;
 
-/// Nested lists as Pacemaker's tools print them: two spaces for each level, and a star before everything except
-/// the titles of the first level.
+/// Builds the text of nested lists as Pacemaker's tools print them: two spaces for each level, and a star before everything
+/// except the titles of the first level.
 final class IndentedList {
     /// Whether titles and stars are printed.
     enum Style {
@@ -42,7 +42,7 @@ final class IndentedList {
         out.repeat("  ", depth);
     }
 
-    /// A line outside of all lists.
+    /// Appends a line outside of all lists.
     void line(String text) {
         out.append(text).append('\n');
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Applies modifications to the simulated document.
+/// Applies [Modification]s, such as a node failure or an operation result, to the CIB of a simulation.
 final class Injection {
     private final SimulatedCib document;
     private final Supplier<Observation> before;
@@ -27,12 +27,12 @@ final class Injection {
         this.now = now;
     }
 
-    /// A line for each change that was made.
+    /// Returns a line for each change that was made.
     List<String> lines() {
         return lines;
     }
 
-    /// A line for each change that could not be made.
+    /// Returns a line for each change that could not be made.
     List<String> warnings() {
         return warnings;
     }
@@ -61,7 +61,8 @@ final class Injection {
         }
     }
 
-    /// The cluster notices it by the monitor of the connection, which can't be started again anywhere.
+    /// Simulates the loss of a remote node. The cluster notices it by the monitor of the connection, which can't be started
+    /// again anywhere.
     private void loseRemote(String name) {
         Observation observed = before.get();
         AgentName agent = observed.agent(name).orElseThrow();

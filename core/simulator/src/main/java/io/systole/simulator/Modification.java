@@ -1,6 +1,6 @@
 package io.systole.simulator;
 
-/// A change of the cluster that is made before a simulation.
+/// An event or setting that a simulation applies to its copy of the CIB before scheduling, such as a node failure or a standby.
 public sealed interface Modification {
     /// Describes the change in a line.
     String describe();
@@ -62,7 +62,7 @@ public sealed interface Modification {
         ACTIVATE
     }
 
-    /// An operation has a result: `RSC_TASK_INTERVAL@NODE=RC`.
+    /// Injects the result of an operation: `RSC_TASK_INTERVAL@NODE=RC`.
     record OperationResult(String specification) implements Modification {
         @Override
         public String describe() {
@@ -86,7 +86,7 @@ public sealed interface Modification {
         OFF
     }
 
-    /// A permanent node attribute.
+    /// Sets a permanent node attribute.
     record NodeAttribute(String node, String name, String value) implements Modification {
         @Override
         public String describe() {

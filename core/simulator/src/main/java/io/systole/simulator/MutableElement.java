@@ -9,10 +9,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// An element that can be changed in place, and is turned into an immutable element at the end.
+/// An XML element that can be changed in place, and is turned into an immutable element at the end.
 ///
-/// Elements below it that are never accessed stay the same objects, so that a change of a large document costs
-/// little.
+/// Elements below it that are never accessed stay the same objects, so that a change of a large CIB costs little.
 final class MutableElement {
     private final Element origin;
     private @Nullable Map<String, String> attributes;
@@ -64,17 +63,17 @@ final class MutableElement {
     }
 
     MutableElement add(Element child) {
-        var draft = new MutableElement(child);
-        children().add(draft);
-        return draft;
+        var mutable = new MutableElement(child);
+        children().add(mutable);
+        return mutable;
     }
 
-    /// The first child of that name, which is added if there is none.
+    /// Returns the first child of that name, which is added if there is none.
     MutableElement obtain(String elementName) {
         return find(elementName).orElseGet(() -> add(Element.of(elementName)));
     }
 
-    /// The child of that name and id, which is added if there is none.
+    /// Returns the child of that name and id, which is added if there is none.
     MutableElement obtain(String elementName, String id) {
         return find(elementName, "id", id).orElseGet(() -> add(Element.of(elementName, "id", id)));
     }
@@ -115,9 +114,9 @@ final class MutableElement {
                 origin.line());
     }
 
-    private static List<Element> freezeAll(List<MutableElement> drafts) {
-        var elements = new ArrayList<Element>(drafts.size());
-        for (MutableElement draft : drafts) elements.add(draft.freeze());
+    private static List<Element> freezeAll(List<MutableElement> mutables) {
+        var elements = new ArrayList<Element>(mutables.size());
+        for (MutableElement mutable : mutables) elements.add(mutable.freeze());
         return elements;
     }
 }

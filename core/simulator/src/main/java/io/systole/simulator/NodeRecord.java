@@ -16,7 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// Changes one `node_state` as Pacemaker does: its membership, histories and transient attributes.
+/// Edits one `node_state` of a CIB as Pacemaker does: its membership, histories and transient attributes. Simulations and the
+/// simulated cluster record their results with it.
 public final class NodeRecord {
     private static final String NO_TRANSITION = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
@@ -27,7 +28,7 @@ public final class NodeRecord {
     /// The id of the set of transient attributes. It begins with `status-` in a cluster, but not in `crm_simulate`.
     private final String attributesId;
 
-    /// For a node of a running cluster.
+    /// Wraps the `node_state` of a running cluster.
     public NodeRecord(Element state) {
         this(state.attribute("uname", state.id()), new MutableElement(state), "status-");
     }
@@ -43,9 +44,9 @@ public final class NodeRecord {
         index(state);
     }
 
-    /// Old documents may have several histories with one id. The first gets the contents of all.
-    private void index(MutableElement draft) {
-        for (MutableElement child : draft.children()) {
+    /// Indexes the histories by id. Old CIBs may have several histories with one id. The first gets the contents of all.
+    private void index(MutableElement mutable) {
+        for (MutableElement child : mutable.children()) {
             if (!child.name().equals("lrm_resource")) {
                 index(child);
                 continue;
@@ -58,7 +59,7 @@ public final class NodeRecord {
         }
     }
 
-    /// The `node_state` with all changes so far.
+    /// Returns the `node_state` with all changes so far.
     public Element freeze() {
         return state.freeze();
     }
@@ -80,7 +81,7 @@ public final class NodeRecord {
                 .set("join", isOnline ? "member" : "down");
     }
 
-    /// A node that is expected but not online has been lost.
+    /// Sets whether the node should be a member. A node that is expected but not online has been lost.
     public NodeRecord setExpected(boolean isExpected) {
         return set("expected", isExpected ? "member" : "down");
     }
@@ -100,7 +101,7 @@ public final class NodeRecord {
         return this;
     }
 
-    /// The first history with the id of `fresh`, which is added if there is none.
+    /// Returns the first history with the id of `fresh`, which is added if there is none.
     private MutableElement history(Element fresh) {
         var sameId = histories.computeIfAbsent(fresh.id(), _ -> new ArrayList<>(1));
         if (sameId.isEmpty()) sameId.add(historyList().add(fresh));
@@ -129,11 +130,11 @@ public final class NodeRecord {
     /// Gives each history new entries. Of those with the same id the last one counts. A history without entries is removed.
     public void rewriteHistories(Function<Element, List<Element>> rewrite) {
         if (histories.isEmpty()) return;
-        for (MutableElement draft : List.copyOf(historyList().children())) {
-            Element history = draft.freeze();
-            draft.children().clear();
-            rewrite.apply(history).forEach(draft::put);
-            if (draft.children().isEmpty()) removeHistory(history.id());
+        for (MutableElement mutable : List.copyOf(historyList().children())) {
+            Element history = mutable.freeze();
+            mutable.children().clear();
+            rewrite.apply(history).forEach(mutable::put);
+            if (mutable.children().isEmpty()) removeHistory(history.id());
         }
     }
 
@@ -141,7 +142,7 @@ public final class NodeRecord {
         record(names, operation, 0, expected, result);
     }
 
-    /// @param note what the notes for later plans add to the number of the step
+    /// @param note the amount that the notes for later plans add to the step number
     void record(
             List<String> names,
             RecordedOperation operation,

@@ -4,7 +4,7 @@ import io.systole.model.OperationKey;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// An operation and its exit code, as written on the command line: `RSC_TASK_INTERVAL@NODE=RC`.
+/// An operation result to inject into a simulation, as written on the command line: `RSC_TASK_INTERVAL@NODE=RC`.
 record OperationSpec(OperationKey operation, String node, int exitCode) {
 
     static Optional<OperationSpec> parse(String text) {
@@ -18,7 +18,7 @@ record OperationSpec(OperationKey operation, String node, int exitCode) {
                 new OperationSpec(key.get(), text.substring(at + 1, equals), exitCode.getAsInt()));
     }
 
-    /// How many of operation key, node and exit code the text has.
+    /// Counts how many of operation key, node and exit code the text has.
     static int fields(String text) {
         int at = text.indexOf('@');
         if (at < 0) return text.isEmpty() ? 0 : 1;

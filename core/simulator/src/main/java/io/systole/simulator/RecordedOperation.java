@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Writes the results of an operation as entries of a history, as Pacemaker's controller does.
+/// Builds the history entries (`lrm_rsc_op`) that record the result of a simulated operation, as Pacemaker's controller does.
 ///
 /// @param entryId the id of the entry, unless it follows from the result
 /// @param extra   further attributes, after the others
@@ -29,7 +29,7 @@ public record RecordedOperation(
                 Map.of());
     }
 
-    /// After a reload the resource counts as started with its new parameters.
+    /// Creates the operation of a step. After a reload the resource counts as started with its new parameters.
     public static RecordedOperation of(Step step) {
         var resource = step.resource().orElseThrow();
         boolean reloads =
@@ -65,7 +65,7 @@ public record RecordedOperation(
         return element.with("type", agent.type());
     }
 
-    /// Each entry replaces the one with its id.
+    /// Returns the entries for a result. Each replaces the one with its id.
     public List<Element> entries(
             String node, TransitionKey transition, long call, AgentResult result) {
         boolean isPending = result.status() == ExecutionStatus.PENDING;

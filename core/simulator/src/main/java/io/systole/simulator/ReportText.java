@@ -7,9 +7,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/// Prints a simulation exactly as Pacemaker's `crm_simulate` does.
+/// Formats the report of a simulation exactly as Pacemaker's `crm_simulate` does.
 public final class ReportText {
-    /// What is printed in addition, or left out.
+    /// An option that adds to the output, or shortens it.
     public enum Extra {
         /// The nodes' scores for each resource.
         SCORES,

@@ -2,7 +2,7 @@ package io.systole.simulator;
 
 import java.util.List;
 
-/// The result of a simulated transition.
+/// The result of a simulated transition: the log of its steps, and how it ended.
 public record RunOutcome(List<Line> lines, Outcome outcome) {
     public RunOutcome {
         lines = List.copyOf(lines);
@@ -16,7 +16,7 @@ public record RunOutcome(List<Line> lines, Outcome outcome) {
         TERMINATED
     }
 
-    /// The lines to print, in the order of events.
+    /// A line of the log, which is in the order of events.
     public sealed interface Line {
         String text();
 

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The document that a simulation changes.
+/// The mutable copy of a CIB into which a simulation writes its modifications and results.
 ///
 /// Missing attributes and sections are added where Pacemaker puts them.
 final class SimulatedCib {
@@ -25,9 +25,9 @@ final class SimulatedCib {
         this.root = new MutableElement(root);
     }
 
-    /// The document with all changes so far.
+    /// Parses the CIB with all changes so far.
     ///
-    /// @param source the CIB that it was made from
+    /// @param source the CIB from which this copy was made
     Cib read(Cib source) {
         return CibReader.understand(freeze(), source);
     }
@@ -77,7 +77,7 @@ final class SimulatedCib {
         else set.add(Element.pair("nodes-" + id + "-" + name, name, value));
     }
 
-    /// Like `crm_resource --move`.
+    /// Adds a location constraint, like `crm_resource --move`.
     void prefer(String resource, String node) {
         root.obtain("configuration")
                 .obtain("constraints")
@@ -88,14 +88,14 @@ final class SimulatedCib {
                 .set("score", "INFINITY");
     }
 
-    /// A node that goes offline loses its histories and transient attributes.
+    /// Sets the membership of a node. A node that goes offline loses its histories and transient attributes.
     NodeRecord setOnline(String name, boolean isOnline) {
         var node = node(name, Optional.empty());
         if (!isOnline) node.forget();
         return node.setOnline(isOnline).setExpected(isOnline).set("crm-debug-origin", ORIGIN);
     }
 
-    /// The node's record, which is added if there is none.
+    /// Returns the node's record, which is added if there is none.
     NodeRecord node(String name, Optional<String> id) {
         return nodes.computeIfAbsent(name, _ -> findOrMake(name, id));
     }

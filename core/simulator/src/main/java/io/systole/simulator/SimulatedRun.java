@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Simulates a transition. Every step succeeds at once unless it is requested to fail, and its result is
-/// written to the document.
+/// Simulates the execution of a transition graph. Every step succeeds at once unless it is requested to fail, and its result is
+/// written to the simulated CIB.
 final class SimulatedRun {
     private static final TaskName META_DATA = TaskName.of("meta-data");
 
@@ -51,7 +51,7 @@ final class SimulatedRun {
                         : MigrationLimit.none();
     }
 
-    /// May be called only once.
+    /// Runs the transition. May be called only once.
     RunOutcome run() {
         var run = TransitionRun.of(graph);
         for (var next = next(run); next.isPresent(); next = next(run)) {
@@ -165,7 +165,7 @@ final class SimulatedRun {
                 : step.target().map(Step.Target::id);
     }
 
-    /// The name by which the history knows the resource: its id, or its id with the instance number.
+    /// Returns the name by which the history knows the resource: its id, or its id with the instance number.
     private String shownName(Step.ResourceName resource) {
         if (observation.knows(resource.id())) return resource.id();
         return resource.longId().filter(observation::knows).orElse(resource.id());

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a simulation: reads the status, applies the modifications, schedules, simulates the transition, and
-/// reads the new status.
+/// Simulates the cluster on a copy of a CIB, like `crm_simulate`: reads the status, applies the modifications, schedules,
+/// simulates the transition, and reads the new status.
 public final class Simulation {
     private final SimulationRequest request;
     private final SimulatedCib document;
@@ -28,14 +28,14 @@ public final class Simulation {
         return new Simulation(request).play();
     }
 
-    /// Only schedules after the modifications. Faster than a full report.
+    /// Applies the modifications and schedules, without running the transition. Faster than a full report.
     public static Schedule schedule(
             Cib cib, List<Modification> modifications, Policy policy, Instant present) {
         Instant instant = cib.executionDate().orElse(present);
         return Scheduler.schedule(modified(cib, modifications, present), instant, policy);
     }
 
-    /// The document when the plan has been carried out without a failure.
+    /// Returns the CIB after the plan has been carried out without a failure.
     public static Cib after(Schedule schedule) {
         return after(schedule, List.of());
     }
@@ -159,7 +159,7 @@ public final class Simulation {
         };
     }
 
-    /// `2025-10-09 08:53:20Z`. Formatted by hand, because the first use of a formatter takes Java a while.
+    /// Formats a time as `2025-10-09 08:53:20Z`. Done by hand, because the first use of a formatter is slow.
     private static String text(Instant instant) {
         var date = instant.atOffset(ZoneOffset.UTC);
         return date.toLocalDate()

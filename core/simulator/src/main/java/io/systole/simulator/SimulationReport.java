@@ -6,18 +6,18 @@ import io.systole.scheduler.observe.Observation;
 import java.util.List;
 import java.util.Optional;
 
-/// The result of a simulation.
+/// The result of a [Simulation]: the status before and after, the schedule and its simulated execution.
 ///
-/// @param remarks    remarks on the document, to be printed before the report
+/// @param remarks    remarks on the CIB, to be printed before the report
 /// @param time       how the effective time was chosen, if that is worth a line
 /// @param before     the status before the modifications
 /// @param changed    the modifications that were made, a line each
-/// @param warnings the modifications that could not be made, a line each
-/// @param input      the document that was scheduled
+/// @param warnings   the modifications that could not be made, a line each
+/// @param input      the CIB that was scheduled
 /// @param schedule   what the cluster would do
 /// @param execution  the simulated transition
 /// @param after      the status after the transition
-/// @param output     the document after the transition
+/// @param output     the CIB after the transition
 public record SimulationReport(
         List<String> remarks,
         Optional<String> time,

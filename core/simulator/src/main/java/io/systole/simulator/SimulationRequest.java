@@ -5,7 +5,7 @@ import io.systole.model.Policy;
 import java.time.Instant;
 import java.util.List;
 
-/// What to simulate.
+/// The input of a [Simulation]: a CIB, the changes and failures to inject, and how far to simulate.
 ///
 /// @param modifications made before scheduling
 /// @param failures      operations that fail during the transition, as `RSC_TASK_INTERVAL@NODE=RC`
@@ -38,7 +38,7 @@ public record SimulationRequest(
         /// @param text the time as the user wrote it
         record Given(String text, Instant instant) implements EffectiveTime {}
 
-        /// The time for which the document was saved, if it records one; otherwise the real time.
+        /// The time for which the CIB was saved, if it records one; otherwise the real time.
         record OfDocument() implements EffectiveTime {}
 
         default Instant instant(Cib cib, Instant present) {

@@ -9,8 +9,8 @@ import io.systole.scheduler.observe.VisibleAttributes;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Prints the status as Pacemaker's tools do: first the nodes with something special, then the others in lists,
-/// then the resources.
+/// Prints the cluster status as Pacemaker's tools do: first the nodes in an unusual state, then the others in lists, then the
+/// resources.
 final class StatusText {
     private final IndentedList out;
 
@@ -18,7 +18,7 @@ final class StatusText {
         this.out = out;
     }
 
-    /// Prints below the title that is open.
+    /// Prints the status into the list that is currently open.
     static void print(ObservedCluster status, IndentedList out) {
         var text = new StatusText(out);
         if (!status.nodes().isEmpty()) {
@@ -37,7 +37,7 @@ final class StatusText {
         for (NodeStatus node : nodes) if (!node.isPlain()) out.item(node.describe());
         for (NodeStatus.Kind kind : NodeStatus.Kind.values()) {
             printPlain("Online", nodes, kind, NodeStatus.State.ONLINE);
-            // An offline guest node is not listed, because its virtual machine is.
+            // An offline guest node is not listed, because its VM is.
             if (kind != NodeStatus.Kind.GUEST)
                 printPlain("OFFLINE", nodes, kind, NodeStatus.State.OFFLINE);
         }

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A plan and those that follow it if nothing fails, because one transition may make way for the next. Each is made on first use.
+/// Predicts the transitions that follow a plan if nothing fails, because one transition may make way for the next. Each further
+/// plan is computed on first use.
 public final class TransitionForecast implements Iterable<Schedule> {
-    /// A cluster that is still busy after this many transitions may never come to rest.
+    /// A cluster that is still busy after this many transitions may never become idle.
     public static final int MOST_TRANSITIONS = 8;
 
     private final List<Schedule> plans = new ArrayList<>();
@@ -22,7 +23,7 @@ public final class TransitionForecast implements Iterable<Schedule> {
         return plans.getFirst();
     }
 
-    /// Up to the first one that has nothing to do, or up to the limit.
+    /// Returns the plans up to the first one that has nothing to do, or up to the limit.
     public Stream<Schedule> plans() {
         return IntStream.iterate(0, this::reaches, index -> index + 1).mapToObj(plans::get);
     }
@@ -32,7 +33,7 @@ public final class TransitionForecast implements Iterable<Schedule> {
         return plans().iterator();
     }
 
-    /// Its input is the cluster at rest. It has something to do only if the limit was reached.
+    /// Returns the last plan, whose input is the idle cluster. It has something to do only if the limit was reached.
     public Schedule last() {
         return plans().toList().getLast();
     }

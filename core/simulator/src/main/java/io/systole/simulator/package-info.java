@@ -1,7 +1,6 @@
-/// Simulates a cluster: applies modifications to a document, schedules, and runs the transition without real
-/// nodes.
+/// Simulates a cluster: applies modifications to a CIB, schedules, and runs the transition without real nodes.
 ///
-/// Changes only its own copy of the document. The time is part of the request.
+/// Changes only its own copy of the CIB. The time is part of the request.
 @NullMarked
 package io.systole.simulator;
 

@@ -2,7 +2,8 @@ package io.systole.transition;
 
 import java.util.List;
 
-/// A transition as a diagram, including steps and orderings that were considered but are not part of it.
+/// The boxes and arrows for drawing a transition graph, including steps and orderings that were considered but are not part of
+/// it. `DotText` writes it for Graphviz.
 public record GraphDiagram(List<Box> boxes, List<Arrow> arrows) {
     public GraphDiagram {
         boxes = List.copyOf(boxes);

@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /// Limits how many live migrations run at once on each node, by the transition's `migration-limit`.
 ///
-/// A migration counts on its source and on its target, from the start of `migrate_to` to the end of
-/// `migrate_from`. `migrate_from` is never delayed, because the virtual machine is already on its way.
+/// A migration counts on its source and on its target, from the start of `migrate_to` to the end of `migrate_from`.
+/// `migrate_from` is never delayed, because the VM is already on its way.
 public final class MigrationLimit {
     private record Route(String from, String to) {
         boolean touches(String node) {
@@ -17,7 +17,7 @@ public final class MigrationLimit {
         }
     }
 
-    /// Clone instances may have the same id, but then they leave different nodes.
+    /// Identifies a migration. Clone instances may have the same id, but then they leave different nodes.
     private record MigratingResource(String resource, Route route) {}
 
     private final int perNode;
@@ -27,7 +27,7 @@ public final class MigrationLimit {
         this.perNode = perNode;
     }
 
-    /// The limit in the graph's header; no limit if there is none.
+    /// Returns the limit in the graph's header, or an unlimited one if the header has none.
     public static MigrationLimit of(TransitionGraph graph) {
         return new MigrationLimit(
                 graph.header("migration-limit")

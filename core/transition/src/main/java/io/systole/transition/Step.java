@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 
-/// One step of a transition, with everything needed to perform it.
+/// One action of a transition graph, with everything that Pacemaker's controller needs to perform it.
 ///
 /// @param id           unique within the transition
 /// @param kind         what performs it
@@ -64,7 +64,7 @@ public record Step(
             String provider,
             String type) {}
 
-    /// The same step with another id and other attributes.
+    /// Returns a copy with another id and other attributes.
     public Step as(int newId, SequencedMap<String, String> newAttributes) {
         return new Step(
                 newId,
@@ -89,12 +89,12 @@ public record Step(
         return meta("interval").map(Long::parseLong).orElse(0L);
     }
 
-    /// The exit code that counts as success.
+    /// Returns the exit code that counts as success.
     public int expectedExitCode() {
         return meta("op_target_rc").map(Integer::parseInt).orElse(0);
     }
 
-    /// The digest of the agent's parameters, as recorded with the result.
+    /// Returns the digest of the agent's parameters, as recorded with the result.
     public String parameterDigest() {
         return ParameterDigest.of(
                 ParameterDigest.parametersAmong(attributes, intervalMillis() > 0));
@@ -109,11 +109,12 @@ public record Step(
         return isFencing() && meta("stonith_action").filter("on"::equals).isPresent();
     }
 
+    /// Whether this monitor is a retry that is to confirm or refute a failure.
     public boolean asksAgain() {
         return monitorRetry().filter(note -> note.question() > 0).isPresent();
     }
 
-    /// The step's number with the notes for later plans, which the scheduler has left in its meta-attributes.
+    /// Returns the step's number with the notes for later plans, which the scheduler has left in its meta-attributes.
     public int notedId() {
         Note note =
                 number("migration_failures")
@@ -131,7 +132,7 @@ public record Step(
         return meta(name).map(text -> LenientParser.atLeast(text, 0));
     }
 
-    /// Present in a monitor that is started because of an alarm.
+    /// Returns the note of a monitor that is started because of an unconfirmed failure.
     public Optional<MonitorRetry> monitorRetry() {
         return meta(MonitorRetry.META).map(code -> MonitorRetry.of(LenientParser.atLeast(code, 1)));
     }

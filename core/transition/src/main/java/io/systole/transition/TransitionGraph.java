@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// The steps that lead from the current to the intended state, and which steps they wait for.
+/// A plan in the form that Pacemaker's controller executes: the steps that lead from the current to the intended state of the
+/// cluster, and the steps that each of them waits for.
 ///
 /// @param header   limits and timeouts of the whole transition, as attributes in their written order
 /// @param synapses the steps in their written order, numbered from 0
@@ -48,7 +49,7 @@ public record TransitionGraph(
         return Optional.ofNullable(header.get(name));
     }
 
-    /// Steps by id, including the hopeless ones.
+    /// Returns the steps by id, including the hopeless ones.
     public Map<Integer, Step> stepsById() {
         var steps = new java.util.LinkedHashMap<Integer, Step>();
         for (Synapse synapse : synapses) steps.put(synapse.step().id(), synapse.step());

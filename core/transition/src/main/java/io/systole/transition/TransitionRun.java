@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The progress of a transition: takes the results of steps, and returns the steps that may begin.
+/// Tracks the progress of a transition graph: takes the results of steps, and returns the steps that may begin.
 ///
 /// A step is *waiting* until all its inputs are confirmed. Then it is *ready*, is handed out once, and is *in
 /// flight* until it is confirmed or has failed. The caller performs the steps. The total cost is linear in the
@@ -100,13 +100,13 @@ public final class TransitionRun {
         return synapses.get(at).step();
     }
 
-    /// The step has succeeded. A second result of the same step is ignored.
+    /// Records that the step has succeeded. A second result of the same step is ignored.
     public void confirm(int stepId) {
         int at = position(stepId);
         if (settle(at, State.CONFIRMED)) for (int waiter : waiters.get(at)) removeInput(waiter);
     }
 
-    /// The step has failed, which aborts the run. Steps of highest priority no longer wait for it, because they
+    /// Records that the step has failed, which aborts the run. Steps of highest priority no longer wait for it, because they
     /// report the end of an attempt, not its success.
     public void fail(int stepId) {
         int at = position(stepId);
@@ -135,7 +135,7 @@ public final class TransitionRun {
         if (missingInputs[at] == 0 && states[at] == State.WAITING && mayProceed(at)) ready.set(at);
     }
 
-    /// Only pseudo-steps and steps of highest priority begin from now on.
+    /// Aborts the run: only pseudo-steps and steps of highest priority begin from now on.
     public void abort() {
         if (aborted) return;
         aborted = true;
@@ -161,12 +161,12 @@ public final class TransitionRun {
         return states[position(stepId)] == State.CONFIRMED;
     }
 
-    /// Steps handed out that have no result yet, in the graph's order.
+    /// Returns the steps that were handed out and have no result yet, in the graph's order.
     public List<Step> inFlight() {
         return inState(State.IN_FLIGHT);
     }
 
-    /// Steps that have not begun, in the graph's order.
+    /// Returns the steps that have not begun, in the graph's order.
     public List<Step> waiting() {
         return inState(State.WAITING);
     }

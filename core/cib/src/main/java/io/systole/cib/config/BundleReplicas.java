@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The replicas of a bundle, with defaults applied.
+/// The number and IP addresses of a bundle's replicas, with defaults applied.
 ///
 /// @param wanted    requested number of replicas
 /// @param count     actual number of replicas
-/// @param addresses of the replicas from number 0 on; there may be fewer than replicas
+/// @param addresses the IP addresses, from replica 0 on; there may be fewer than replicas
 public record BundleReplicas(int promotedMax, int wanted, int count, List<String> addresses) {
 
     /// @param container the attributes of `<docker>`, `<podman>` or `<rkt>`
-    /// @param network   those of `<network>`
+    /// @param network   the attributes of `<network>`
     public static BundleReplicas of(Map<String, String> container, Map<String, String> network) {
         int promotedMax =
                 LenientParser.atLeast(
@@ -41,7 +41,7 @@ public record BundleReplicas(int promotedMax, int wanted, int count, List<String
         return List.copyOf(addresses);
     }
 
-    /// The next IPv4 address; empty after the last one of a range, or if this is not an IPv4 address.
+    /// Returns the next IPv4 address; empty after the last one of a range, or if this is not an IPv4 address.
     private static Optional<String> after(String address) {
         String[] parts = address.split("\\.", -1);
         if (parts.length != 4) return Optional.empty();

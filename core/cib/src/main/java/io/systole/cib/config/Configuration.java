@@ -9,7 +9,7 @@ import java.util.List;
 /// @param templates         the ids of all templates, in document order
 /// @param resourceDefaults  `meta_attributes` of `rsc_defaults`
 /// @param operationDefaults `meta_attributes` of `op_defaults`
-/// @param mentionsUnfencing some meta-attribute `requires` or `provides` has the literal value `unfencing`
+/// @param mentionsUnfencing whether some meta-attribute `requires` or `provides` has the literal value `unfencing`
 public record Configuration(
         List<NameValueBlock> properties,
         List<NodeDefinition> nodes,

@@ -5,7 +5,7 @@ import io.systole.cib.rule.Condition;
 import java.util.List;
 import java.util.Map;
 
-/// A constraint as written. The scheduler resolves it.
+/// A location, colocation, order or ticket constraint as written in the CIB. The scheduler resolves it.
 public sealed interface ConstraintDefinition extends Attributed {
     @Override
     Map<String, String> attributes();
@@ -14,6 +14,7 @@ public sealed interface ConstraintDefinition extends Attributed {
         return attribute("id", "");
     }
 
+    /// Returns the constraint's `resource_set` elements; empty if it has none.
     List<ResourceSet> sets();
 
     record LocationDefinition(

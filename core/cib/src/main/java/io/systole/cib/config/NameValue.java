@@ -1,4 +1,4 @@
 package io.systole.cib.config;
 
-/// An `nvpair`, with its reference resolved.
+/// A name/value pair (`nvpair`) of the CIB, with its `id-ref` resolved.
 public record NameValue(String id, String name, String value) {}

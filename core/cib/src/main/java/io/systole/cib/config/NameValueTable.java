@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/// Merges name/value blocks into a table. The block with the highest score takes precedence; of equal scores,
-/// the one *later* in the document. Within a block, the first pair with a name counts.
+/// Merges name/value blocks into a table. The block with the highest score takes precedence; of equal scores, the one *later*
+/// in the CIB. Within a block, the first pair with a name counts.
 ///
 /// Entries that are already in the table are kept, so fill it from the source of highest precedence to the
 /// lowest. The value `#default` removes a name again, even if a source of higher precedence has set it.

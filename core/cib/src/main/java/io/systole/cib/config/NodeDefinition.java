@@ -4,7 +4,7 @@ import io.systole.cib.document.Attributed;
 import java.util.List;
 import java.util.Map;
 
-/// A `node` of the configuration.
+/// A `node` element in the CIB's configuration, with its permanent attributes and utilization.
 public record NodeDefinition(
         Map<String, String> attributes,
         List<NameValueBlock> instanceAttributes,

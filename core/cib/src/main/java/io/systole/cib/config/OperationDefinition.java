@@ -7,7 +7,7 @@ import io.systole.model.TaskName;
 import java.util.List;
 import java.util.Map;
 
-/// An `op` of a resource: how to run one of its operations.
+/// An `op` element of a resource in the CIB, which configures one of its operations.
 ///
 /// @param interval {@link Interval#ONCE} if it can't be read
 public record OperationDefinition(
@@ -42,7 +42,7 @@ public record OperationDefinition(
         return TaskName.of(attribute("name", ""));
     }
 
-    /// Only the attribute of the `op` counts, not a meta-attribute.
+    /// Whether the operation is enabled. Only the attribute of the `op` counts, not a meta-attribute.
     public boolean isEnabled() {
         return attribute("enabled").flatMap(LenientParser::bool).orElse(true);
     }

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The hosts that run Pacemaker Remote. Each is defined by its connection, a resource of the same name. Guest nodes are not hosts.
+/// Finds the hosts in a CIB that run Pacemaker Remote. Each is defined by its connection, a resource of the same name. Guest
+/// nodes don't count as hosts.
 public final class RemoteNodes {
     private RemoteNodes() {}
 

@@ -6,9 +6,10 @@ import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A location constraint that a command made: `crm_resource --move` or `--ban`, their forms in pcs and crmsh, or one of Systole's.
+/// A location constraint that a command has created: `crm_resource --move` or `--ban`, their forms in pcs and crmsh, or one of
+/// Systole's.
 ///
-/// @param until when it ends by itself
+/// @param until when the constraint expires
 public record RequestedLocation(String id, Kind kind, NodeName node, Optional<Instant> until) {
     public static final String PREFER = "cli-prefer-";
     public static final String BAN = "cli-ban-";
@@ -19,7 +20,7 @@ public record RequestedLocation(String id, Kind kind, NodeName node, Optional<In
     public enum Kind {
         PIN,
         AVOID,
-        /// Systole removes it when the resource has arrived.
+        /// A temporary constraint, which Systole removes when the resource has arrived.
         MOVE
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A configured resource, with its template merged in and its references resolved.
+/// A primitive, group, clone or bundle as configured in the CIB, with its template merged in and its references resolved.
 ///
 /// `attributes` are all XML attributes of the element. With a template they are those of the template, except
 /// for the id.
@@ -15,10 +15,13 @@ public sealed interface ResourceDefinition extends Attributed {
     @Override
     Map<String, String> attributes();
 
+    /// Returns the `meta_attributes` blocks. Their rules are not evaluated yet.
     List<NameValueBlock> metaAttributes();
 
+    /// Returns the `instance_attributes` blocks, which hold the agent's parameters.
     List<NameValueBlock> instanceAttributes();
 
+    /// Returns the `utilization` blocks, which hold the capacity that the resource needs.
     List<NameValueBlock> utilization();
 
     default String id() {

@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// How the configured resources are nested. A name may have the number of an instance. Lists are in document order.
+/// An index of the configured resources and of how they are nested in groups, clones and bundles. Its methods also accept
+/// instance names such as `db:0`. Lists are in document order.
 ///
 /// It reads no meta-attributes, because their values depend on rules, defaults and the time.
 public final class ResourceTree {
@@ -28,7 +29,7 @@ public final class ResourceTree {
             within(top).forEach(it -> entries.putIfAbsent(it.id(), new Entry(it, top)));
     }
 
-    /// The resource and all that it contains, parents first.
+    /// Returns the resource and all that it contains, parents first.
     private static Stream<ResourceDefinition> within(ResourceDefinition resource) {
         Stream<? extends ResourceDefinition> parts =
                 switch (resource) {
@@ -48,7 +49,7 @@ public final class ResourceTree {
         return entry(name).map(Entry::resource);
     }
 
-    /// The outermost group, clone or bundle that contains it, else itself.
+    /// Returns the outermost group, clone or bundle that contains the resource, or else the resource itself.
     public Optional<ResourceDefinition> top(String name) {
         return entry(name).map(Entry::top);
     }
@@ -58,7 +59,7 @@ public final class ResourceTree {
                 entries.getOrDefault(name, entries.get(InstanceName.base(name))));
     }
 
-    /// Those that a resource consists of.
+    /// Returns the primitives that the resource consists of.
     public List<PrimitiveDefinition> primitives(String name) {
         return find(name).stream()
                 .flatMap(ResourceTree::within)
@@ -67,7 +68,7 @@ public final class ResourceTree {
                 .toList();
     }
 
-    /// Whether it is a clone or a bundle, or a part of one.
+    /// Whether the resource is a clone or a bundle, or a part of one.
     public boolean isCloned(String name) {
         return top(name)
                 .filter(it -> it instanceof CloneDefinition || it instanceof BundleDefinition)
@@ -79,14 +80,15 @@ public final class ResourceTree {
                 && it.agent().isFenceDevice();
     }
 
-    /// Its group, else itself; none for clones and fence devices, which Systole's commands don't move.
+    /// Returns the id by which the resource is moved: that of its group, or else its own. Empty for clones and fence devices,
+    /// which Systole's commands don't move.
     public Optional<String> movable(String name) {
         return top(name)
                 .map(ResourceDefinition::id)
                 .filter(it -> !isCloned(it) && !isFenceDevice(it));
     }
 
-    /// The primitives of which one copy runs, without fence devices.
+    /// Returns the ids of the primitives that are neither cloned nor fence devices.
     public Set<String> single() {
         return primitives(it -> !isCloned(it) && !isFenceDevice(it));
     }

@@ -5,8 +5,8 @@ import io.systole.model.LenientParser;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Whether the hosts run SBD, and how. The CIB shows the daemon by `have-watchdog`, which Pacemaker sets itself, and a
-/// shared disk by the fence device that writes to it.
+/// The mode in which the hosts run SBD (storage-based death), if they do. The CIB shows the daemon by `have-watchdog`, which
+/// Pacemaker sets itself, and a shared disk by the fence device that writes to it.
 public enum Sbd {
     NONE,
 

@@ -2,7 +2,7 @@ package io.systole.cib.config;
 
 import java.util.List;
 
-/// A name for a set of resources, given by their ids in document order, without duplicates.
+/// A `tag` of the CIB: a name for a set of resources, given by their ids in document order, without duplicates.
 public record Tag(String id, List<String> references) {
     public Tag {
         references = List.copyOf(references);

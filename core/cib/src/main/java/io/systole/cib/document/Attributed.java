@@ -3,7 +3,7 @@ package io.systole.cib.document;
 import java.util.Map;
 import java.util.Optional;
 
-/// An element, or a record that keeps all attributes of its element, including unknown ones.
+/// Gives access to the XML attributes of an element, or of a record that keeps all of them, including unknown ones.
 public interface Attributed {
     Map<String, String> attributes();
 
@@ -17,7 +17,7 @@ public interface Attributed {
         return value == null ? fallback : value;
     }
 
-    /// False if the attribute is missing or not a truth value.
+    /// Returns false if the attribute is missing or not a truth value.
     default boolean isTrue(String name) {
         return attribute(name).map(io.systole.model.LenientParser::isTrue).orElse(false);
     }

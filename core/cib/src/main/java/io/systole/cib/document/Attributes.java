@@ -8,7 +8,7 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The attributes of one element, in document order, immutable.
+/// An immutable, compact map of the attributes of one XML element, in document order.
 ///
 /// Names and values alternate in one array, which is searched from its start. Elements have few attributes, and
 /// a hash table for each of the many elements would take most of the memory.

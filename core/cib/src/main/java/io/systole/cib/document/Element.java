@@ -9,7 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// One element of a document, known to Systole or not, so that unknown elements survive a change.
+/// An XML element with its attributes and children, usually part of a CIB. The tree also holds elements that Systole doesn't
+/// know, so that they survive a change.
 ///
 /// Immutable. `line` is the line on which its start tag begins, or 0 if it was not read from a file. Text is
 /// kept only for elements without children, because text between elements has no meaning in a CIB.
@@ -37,8 +38,8 @@ public final class Element implements Attributed {
         this.line = line;
     }
 
-    /// An element from a parser. The array alternates names and values and is kept, so the caller must not
-    /// change it. No name may occur twice.
+    /// Creates an element for a parser. The array alternates names and values and is kept, so the caller must not change it. No
+    /// name may occur twice.
     public static Element asRead(
             String name, String[] namesAndValues, List<Element> children, String text, int line) {
         return new Element(name, Attributes.ofNamesAndValues(namesAndValues), children, text, line);
@@ -48,7 +49,7 @@ public final class Element implements Attributed {
         return new Element(name, attributes, children, "", 0);
     }
 
-    /// An element without children. The attributes are name, value, name, value …
+    /// Creates an element without children. The attributes are name, value, name, value …
     public static Element of(String name, String... attributes) {
         var map = new LinkedHashMap<String, String>();
         for (int i = 0; i < attributes.length; i += 2) map.put(attributes[i], attributes[i + 1]);
@@ -71,7 +72,7 @@ public final class Element implements Attributed {
         return name;
     }
 
-    /// All attributes, in document order.
+    /// Returns all attributes, in document order.
     @Override
     public Map<String, String> attributes() {
         return attributes;
@@ -89,7 +90,7 @@ public final class Element implements Attributed {
         return children.stream().filter(child -> child.name.equals(childName));
     }
 
-    /// The first child of that name.
+    /// Returns the first child of that name.
     public Optional<Element> child(String childName) {
         for (Element child : children) if (child.name.equals(childName)) return Optional.of(child);
         return Optional.empty();
@@ -107,7 +108,7 @@ public final class Element implements Attributed {
         return name.equals(elementName);
     }
 
-    /// This element and all elements below it, in document order.
+    /// Returns this element and all elements below it, in document order.
     public Stream<Element> everything() {
         return children.isEmpty()
                 ? Stream.of(this)

@@ -6,25 +6,25 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// Changes elements deep inside an immutable tree. The new tree shares all unchanged elements with the old one.
+/// Changes elements deep inside an immutable XML tree. The new tree shares all unchanged elements with the old one.
 public final class TreeEdit {
     private TreeEdit() {}
 
-    /// Changes the first matching child. If there is none, `made` is changed and added at the end.
+    /// Changes the first matching child. If there is none, `fallback` is changed and added at the end.
     public static Element child(
-            Element parent, Predicate<Element> which, Element made, UnaryOperator<Element> change) {
+            Element parent, Predicate<Element> which, Element fallback, UnaryOperator<Element> change) {
         Optional<Element> found = parent.children().stream().filter(which).findFirst();
         return found.isPresent()
                 ? parent.replacing(found.get(), change.apply(found.get()))
-                : parent.adding(change.apply(made));
+                : parent.adding(change.apply(fallback));
     }
 
-    /// As above, for the child with the element name and id of `made`.
-    public static Element childWithId(Element parent, Element made, UnaryOperator<Element> change) {
+    /// Like [#child], for the child with the element name and id of `fallback`.
+    public static Element childWithId(Element parent, Element fallback, UnaryOperator<Element> change) {
         return child(
                 parent,
-                child -> child.is(made.name()) && child.id().equals(made.id()),
-                made,
+                child -> child.is(fallback.name()) && child.id().equals(fallback.id()),
+                fallback,
                 change);
     }
 
@@ -84,7 +84,7 @@ public final class TreeEdit {
                 : id;
     }
 
-    /// Whether both have the same content. Line numbers do not matter.
+    /// Whether both elements have the same content. Line numbers do not matter.
     public static boolean same(Element one, Element other) {
         if (one == other) return true;
         if (!one.name().equals(other.name())

@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.model.LenientParser;
 import java.util.Comparator;
 
-/// The version of a document.
+/// The version of a CIB, from its attributes `admin_epoch`, `epoch` and `num_updates`.
 ///
 /// @param adminEpoch increased only by administrators
 /// @param epoch      increased by each change of the configuration
@@ -28,19 +28,19 @@ public record CibVersion(long adminEpoch, long epoch, long updates)
         return LenientParser.integer(element.attribute(name, "")).orElse(0);
     }
 
-    /// The document with its version replaced by this one.
+    /// Returns the CIB with its version replaced by this one.
     public Element in(Element document) {
         return document.with("admin_epoch", Long.toString(adminEpoch))
                 .with("epoch", Long.toString(epoch))
                 .with("num_updates", Long.toString(updates));
     }
 
-    /// The version after a change of the configuration.
+    /// Returns the version after a change of the configuration.
     public CibVersion next() {
         return new CibVersion(adminEpoch, epoch + 1, 0);
     }
 
-    /// Whether at most one change lies between the two versions, so that nobody who knows both has missed anything.
+    /// Whether at most one change lies between the two versions, so that a reader of both has missed none.
     public boolean follows(CibVersion older) {
         return equals(older)
                 || equals(older.next())
@@ -52,7 +52,7 @@ public record CibVersion(long adminEpoch, long epoch, long updates)
         return ORDER.compare(this, other);
     }
 
-    /// `0.12.3`
+    /// Formats the version as `0.12.3`.
     @Override
     public String toString() {
         return adminEpoch + "." + epoch + "." + updates;

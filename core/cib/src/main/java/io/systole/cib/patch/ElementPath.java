@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The path of an element: `/cib/status/node_state[@id='1']/lrm[@id='1']`.
+/// The path by which a patch addresses an element of the CIB: `/cib/status/node_state[@id='1']/lrm[@id='1']`.
 record ElementPath(List<Step> steps) {
     /// @param id empty if the path gives none: it then means the first element of that name
     record Step(String name, String id) {
@@ -36,7 +36,7 @@ record ElementPath(List<Step> steps) {
         return steps.getLast().name().equals("comment");
     }
 
-    /// The root is its own parent.
+    /// Returns the path of the parent. The root is its own parent.
     ElementPath parent() {
         return steps.size() == 1 ? this : new ElementPath(steps.subList(0, steps.size() - 1));
     }

@@ -7,9 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// The difference between two versions of a document, as Pacemaker writes it: a `diff` of format 2.
+/// The difference between two versions of a CIB, as Pacemaker writes it: a `diff` of format 2.
 ///
-/// Positions count comments as children, so the document must be read with its comments.
+/// Positions count comments as children, so the CIB must be read with its comments.
 ///
 /// @param source the version it can be applied to
 /// @param target the version it leads to
@@ -24,7 +24,7 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
     /// An element to insert after all other changes have been made.
     private record Insertion(PatchedElement parent, int position, PatchedElement element) {}
 
-    /// Empty if the element is not a patch, or has an unknown format.
+    /// Reads a patch. Empty if the element is not a patch, or has an unknown format.
     public static Optional<Patch> read(Element diff) {
         if (!diff.is("diff") || !diff.attribute("format", "").equals("2")) return Optional.empty();
         Optional<Element> version = diff.child("version");
@@ -38,13 +38,13 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
                                                 diff)));
     }
 
-    /// Does not compare the versions; that is up to the caller.
+    /// Applies the patch to a CIB. Comparing the versions is up to the caller.
     public Result applyTo(Element document) {
-        var draft = new PatchedElement(document);
+        var root = new PatchedElement(document);
         var insertions = new ArrayList<Insertion>();
         try {
             for (Element change : diff.children())
-                if (change.is("change")) apply(change, draft, insertions);
+                if (change.is("change")) apply(change, root, insertions);
             // A position counts the elements that are inserted before it.
             insertions.sort(Comparator.comparingInt(Insertion::position));
             for (Insertion insertion : insertions) {
@@ -54,7 +54,7 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
         } catch (PatchMismatchException mismatch) {
             return new Result.Mismatch(mismatch.reason());
         }
-        return new Result.Patched(target.in(draft.freeze()));
+        return new Result.Patched(target.in(root.freeze()));
     }
 
     private static void apply(Element change, PatchedElement root, List<Insertion> insertions)

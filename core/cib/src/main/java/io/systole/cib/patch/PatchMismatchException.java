@@ -1,6 +1,6 @@
 package io.systole.cib.patch;
 
-/// A patch does not fit the document. Never leaves this package.
+/// Thrown if a patch does not fit the CIB. It never leaves this package.
 final class PatchMismatchException extends Exception {
     private static final long serialVersionUID = 1;
 

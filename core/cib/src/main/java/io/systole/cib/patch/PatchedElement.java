@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An element that is being changed. Unchanged elements below it stay the same objects.
+/// A mutable wrapper of a CIB element, used while a [Patch] is applied. Unchanged elements below it stay the same objects.
 final class PatchedElement {
     private Element element;
 

@@ -3,8 +3,8 @@ package io.systole.cib.rule;
 import java.util.List;
 import java.util.Map;
 
-/// A part of a rule. Attributes are kept as written. A condition that can't be understood fails when it is
-/// evaluated.
+/// A rule of the CIB, or one of the expressions in it. Attributes are kept as written. A condition that can't be understood
+/// fails when it is evaluated.
 public sealed interface Condition {
     String id();
 

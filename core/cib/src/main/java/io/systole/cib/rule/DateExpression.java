@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// Checks whether the current time is before, after or between given dates, or matches a specification such as
-/// "weekdays from 9 to 17". The condition fails if a date can't be read.
+/// Evaluates a `date_expression` of a rule: whether the current time is before, after or between given dates, or matches a
+/// specification such as "weekdays from 9 to 17". The condition fails if a date can't be read.
 final class DateExpression {
     private record Field(String name, TemporalField field) {}
 

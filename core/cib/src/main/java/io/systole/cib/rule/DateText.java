@@ -13,7 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a point in time as it is written in rules.
+/// Parses the dates and times in the rules of a CIB.
 ///
 /// A date is `2024-03-01`, `20240301`, `2024-061` or `2024-W09-5`. A time may follow, and then an offset.
 /// Without an offset it is in UTC, which all hosts of a cluster are assumed to use. A time without a date is

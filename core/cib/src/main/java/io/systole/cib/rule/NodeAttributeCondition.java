@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Compares a node attribute with a reference value.
+/// Evaluates an `expression` of a rule, which compares a node attribute with a reference value.
 ///
 /// A missing value differs from any other, and two missing values are equal, so `ne` passes if only the
 /// attribute is missing. `lt`, `lte`, `gt` and `gte` fail if either is missing. Without a node in the context,
@@ -183,7 +183,7 @@ final class NodeAttributeCondition {
             return text != null && text.indexOf('.') >= 0;
         }
 
-        /// Empty also for a number beyond 64 bits.
+        /// Parses an integer. Empty also for a number beyond 64 bits.
         private static Optional<Long> integer(String text) {
             var number = LenientParser.integer(text);
             if (number.isEmpty()) return Optional.empty();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a rule is evaluated with. Without an agent or an operation, conditions on them fail. Without a node,
-/// all its attributes are missing.
+/// The inputs with which a rule of the CIB is evaluated. Without an agent or an operation, conditions on them fail. Without a
+/// node, all its attributes are missing.
 ///
 /// @param now          the effective time of the run
 /// @param node         attributes of the node

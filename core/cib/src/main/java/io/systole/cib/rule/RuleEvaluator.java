@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Decides whether a rule passes.
+/// Decides whether a rule of the CIB passes.
 ///
 /// Evaluates the conditions in document order, and stops when the result is certain. Only evaluated conditions
 /// report when they may change.

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A rule in one line, much as pcs and crmsh write it: `not_defined pingd or pingd lte 0`.
+/// Formats a rule of the CIB in one line, much as pcs and crmsh write it: `not_defined pingd or pingd lte 0`.
 public final class RuleText {
     private RuleText() {}
 

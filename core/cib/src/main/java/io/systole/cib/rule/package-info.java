@@ -1,4 +1,4 @@
-/// Rules, and whether they pass.
+/// Represents and evaluates the rules of a CIB.
 ///
 /// Evaluates conditions as written in a given context, which includes the time, and reports when the result may
 /// change. A condition that can't be understood fails, without an error.

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
-/// All values in the configuration of a document.
+/// Lists or rewrites all attribute values and comments in the configuration section of a CIB. Used to find and mask secrets.
 public final class ConfiguredValues {
-    /// The same in each version of a document.
+    /// The location of a value, which stays the same across versions of the CIB.
     ///
-    /// @param id of the element, or of the nearest one above it that has an id
-    /// @param name of the pair, or else of the attribute
+    /// @param id the id of the element, or of its nearest ancestor that has one
+    /// @param name the name of the `nvpair`, or else of the attribute
     public record Place(String element, String id, String name) {}
 
     private ConfiguredValues() {}
@@ -28,7 +28,7 @@ public final class ConfiguredValues {
         return values;
     }
 
-    /// The very same document if no value changes.
+    /// Applies `change` to each value. Returns the same object if no value changes.
     public static Element changed(Element document, BiFunction<Place, String, String> change) {
         return withChildren(
                 document, child -> child.is("configuration") ? changed(child, "", change) : child);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Determines which values of a cluster are secret, and masks them.
+/// Determines which values in a CIB are secret, such as passwords, and masks them.
 public final class Secrets {
     public static final String MASK = "******";
 
@@ -18,10 +18,11 @@ public final class Secrets {
 
     private static final Pattern NAME = Pattern.compile("(?i).*(?:passw.*|" + WORDS + ")");
 
-    /// These only say where a secret is kept.
+    /// Matches the names of settings that only say where a secret is kept.
     private static final Pattern PLACE = Pattern.compile("(?i).*(?:file|script|path)");
 
-    /// Within a longer value: `user=me,password=x`, `--password x`, `https://me:x@host`. The secret follows the first group.
+    /// Secrets within a longer value: `user=me,password=x`, `--password x`, `https://me:x@host`. The secret follows the first
+    /// group.
     private static final List<Pattern> PARTS =
             List.of(
                     Pattern.compile(
@@ -30,7 +31,8 @@ public final class Secrets {
                                     + ")=|--password\\s+)(?:\"[^\"]*\"|'[^']*'|[^,\\s]+)"),
                     Pattern.compile("(://[^/:@\\s]*:)[^/\\s]+(?=@)"));
 
-    /// A shorter one would be found in many words, and so be given away.
+    /// The minimum length of a secret that is masked in free text. A shorter one would match within many words, which would
+    /// give it away.
     private static final int SHORTEST_IN_TEXT = 4;
 
     private final Set<String> declared = new HashSet<>();
@@ -40,11 +42,11 @@ public final class Secrets {
         this.documents = documents;
         for (Element document : documents)
             document.children("status").forEach(status -> status.visit(this::noteDeclared));
-        // Pacemaker names it for each agent that declares nothing.
+        // Pacemaker lists `user` as private for each agent that declares nothing.
         declared.remove("user");
     }
 
-    /// @param documents of one cluster. Their operation histories show which parameters the agents call private
+    /// @param documents CIBs of one cluster. Their operation histories show which parameters the agents call private
     public static Secrets of(Element... documents) {
         return new Secrets(List.of(documents));
     }
@@ -59,7 +61,7 @@ public final class Secrets {
                 || (NAME.matcher(name).matches() && !PLACE.matcher(name).matches());
     }
 
-    /// The value of a setting, as it may be shown.
+    /// Returns the value of a setting, with any secret in it masked.
     public String masked(String name, String value) {
         return masked(name, value, MASK);
     }
@@ -74,7 +76,7 @@ public final class Secrets {
         return masked;
     }
 
-    /// What an agent or a tool has said, without the secrets that it quotes.
+    /// Masks the secrets that the output of an agent or a tool quotes.
     public String maskedIn(String text) {
         var values = new ArrayList<String>();
         for (Element document : documents)
@@ -84,7 +86,7 @@ public final class Secrets {
                                 && text.contains(value)
                                 && isSecret(place.name())) values.add(value);
                     });
-        // One may be a part of another.
+        // Longest first, because one secret may be a part of another.
         values.sort(Comparator.comparingInt(String::length).reversed());
         String masked = text;
         for (String value : values) masked = masked.replace(value, MASK);

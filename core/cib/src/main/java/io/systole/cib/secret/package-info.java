@@ -1,4 +1,4 @@
-/// Which values of a document are secret.
+/// Finds and masks the secret values in a CIB, such as passwords.
 @NullMarked
 package io.systole.cib.secret;
 

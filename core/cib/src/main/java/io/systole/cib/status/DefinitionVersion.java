@@ -2,8 +2,8 @@ package io.systole.cib.status;
 
 import java.util.Optional;
 
-/// A version of a VM's definition. The meta-attribute [#ATTRIBUTE] names the current one, as `NUMBER DIGEST`. The text stays out of
-/// the CIB, because it is large and may hold a password.
+/// A version of a VM's definition (its domain XML or xl configuration). The meta-attribute [#ATTRIBUTE] names the current one,
+/// as `NUMBER DIGEST`. The text stays out of the CIB, because it is large and may hold a password.
 ///
 /// @param number grows with each change
 /// @param digest SHA-256 of the file, as `sha256sum` prints it

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// The check of a VM's service has not passed, so the VM is unhealthy. Histories are overwritten and deleted, so this is noted in
-/// a meta-attribute of the VM: `TIME HOST OCCASION failed|not-checked OUTPUT`.
+/// A failed service check, which marks a VM as unhealthy. Because histories are overwritten and deleted, it is stored in a
+/// meta-attribute of the VM: `TIME HOST OCCASION failed|not-checked OUTPUT`.
 ///
-/// @param at     by the host's clock
+/// @param at     the time of the check, by the host's clock
 /// @param hasRun false if the check could not run
-/// @param output the check's own words
+/// @param output the output of the check
 public record FailedCheck(
         String resource,
         NodeName host,
@@ -39,12 +39,12 @@ public record FailedCheck(
         }
     }
 
-    /// A guest may have written the output.
+    /// Replaces control characters in the output, because a guest may have written it.
     public FailedCheck {
         output = output.replaceAll("\\p{Cc}", " ").strip();
     }
 
-    /// Empty for a value that neither Systole nor its script has written.
+    /// Parses the meta-attribute. Empty for a value that neither Systole nor its script has written.
     public static Optional<FailedCheck> parse(String resource, String value) {
         String[] words = value.split(" ", 5);
         if (words.length < 4 || !words[0].matches("\\d{1,12}")) return Optional.empty();
@@ -61,7 +61,7 @@ public record FailedCheck(
                         words.length > 4 ? words[4] : ""));
     }
 
-    /// Present if the entry is a `migration-check` that has failed although the VM runs.
+    /// Returns a failed check if the entry is a `migration-check` that has failed although the VM runs.
     ///
     /// @param mask hides the secrets that an agent may quote
     public static Optional<FailedCheck> of(
@@ -84,7 +84,7 @@ public record FailedCheck(
                         mask.apply(hasRun ? output : output.substring(NOT_CHECKED.length()))));
     }
 
-    /// The value of the meta-attribute.
+    /// Returns the value of the meta-attribute.
     public String format() {
         return "%d %s %s %s %s"
                 .formatted(
@@ -96,7 +96,7 @@ public record FailedCheck(
                 .strip();
     }
 
-    /// `its check has failed after its migration to kvm2 (Connection refused)`
+    /// Returns a clause such as `its check has failed after its migration to kvm2 (Connection refused)`.
     public String because() {
         String when =
                 switch (occasion) {
@@ -110,7 +110,7 @@ public record FailedCheck(
                 + (output.isEmpty() ? "" : " (" + output + ")");
     }
 
-    /// Without a full stop.
+    /// Returns a sentence about the unhealthy VM, without a full stop.
     public String describe() {
         return resource + " is unhealthy: " + because();
     }
@@ -125,7 +125,7 @@ public record FailedCheck(
                         resource);
     }
 
-    /// A check over the network, to which nothing has answered.
+    /// Whether this is a network check that got no answer at all.
     private boolean isUnanswered() {
         return output.matches("(tcp|https?)://.*")
                 && !output.matches(".*(Connection refused|HTTP status).*");

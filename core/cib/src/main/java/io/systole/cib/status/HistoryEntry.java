@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// One `lrm_rsc_op`: the last result of one operation of one resource on one node.
+/// An `lrm_rsc_op` element of the CIB's status: the last result of one operation of one resource on one node.
 ///
 /// Exit codes, call ids and times that are missing or can't be read are −1, as in Pacemaker.
 public final class HistoryEntry implements Attributed {
@@ -95,13 +95,13 @@ public final class HistoryEntry implements Attributed {
         return isLastFailure;
     }
 
-    /// Whether a DC has written it again from the memory of the node's controller, as after each election.
-    /// The DC's own entries are also rewritten whenever a host joins.
+    /// Whether a DC has rewritten the entry from the memory of the node's controller, as after each election. The DC's own
+    /// entries are also rewritten whenever a host joins.
     public boolean isRewritten() {
         return attribute("crm-debug-origin", "").equals(REWRITTEN);
     }
 
-    /// The key under which the executor knows the operation.
+    /// Returns the key under which the executor knows the operation.
     public String key() {
         return attributes.getOrDefault("operation_key", id);
     }
@@ -110,7 +110,7 @@ public final class HistoryEntry implements Attributed {
         return OperationKey.parse(key());
     }
 
-    /// The recorded `op-status`. Only −1, 0 and 2 … 11 are valid; an entry with any other status can't be used.
+    /// Returns the recorded `op-status`. Only −1, 0 and 2 … 11 are valid; an entry with any other status can't be used.
     public int status() {
         return status;
     }
@@ -119,22 +119,22 @@ public final class HistoryEntry implements Attributed {
         return status == ExecutionStatus.PENDING.code();
     }
 
-    /// Whether it has a result, good or bad.
+    /// Whether the operation has a result, good or bad.
     public boolean isCompleted() {
         return !isPending() && status != ExecutionStatus.CANCELLED.code();
     }
 
-    /// Whether the agent has answered 0.
+    /// Whether the agent has exited with 0.
     public boolean succeeded() {
         return exitCode == ExitCode.OK && status == ExecutionStatus.DONE.code();
     }
 
-    /// Whether it has any other result than that. A probe that finds nothing has "failed", too.
+    /// Whether the operation has any result other than success. A probe that finds nothing has "failed", too.
     public boolean hasFailed() {
         return isCompleted() && !succeeded();
     }
 
-    /// Of a live migration, if the entry names both nodes.
+    /// Returns the source and target of a live migration, if the entry names both nodes.
     public Optional<MigrationRoute> route() {
         String source = attributes.get("migrate_source");
         String target = attributes.get("migrate_target");
@@ -155,7 +155,7 @@ public final class HistoryEntry implements Attributed {
         return callId;
     }
 
-    /// When the result last changed, in epoch seconds, or −1.
+    /// Returns when the result last changed, in epoch seconds, or −1.
     public long lastChange() {
         return lastChange;
     }
@@ -164,12 +164,12 @@ public final class HistoryEntry implements Attributed {
         return Instant.ofEpochSecond(Math.clamp(lastChange, 0, Instant.MAX.getEpochSecond()));
     }
 
-    /// When the operation ended, in epoch seconds: [#lastChange] is its beginning.
+    /// Returns when the operation ended, in epoch seconds: [#lastChange] is its beginning.
     public long end() {
         return lastChange + Math.max(0, number("exec-time", 0)) / 1000;
     }
 
-    /// How long the agent has taken; zero if that is not recorded.
+    /// Returns how long the agent took; zero if that is not recorded.
     public Duration duration() {
         return Duration.ofMillis(number("exec-time", 0));
     }
@@ -178,7 +178,7 @@ public final class HistoryEntry implements Attributed {
         return attribute("on_node");
     }
 
-    /// What the plan that ordered the operation has noted for later ones.
+    /// Returns the note for later plans that the scheduler has stored in the operation's step number.
     public StepNumber.Note note() {
         return note;
     }
@@ -193,7 +193,7 @@ public final class HistoryEntry implements Attributed {
         return StepNumber.noteIn(step);
     }
 
-    /// Whether the operation was made after a change of parameters, and before the next start.
+    /// Whether the operation ran after a change of parameters, and before the next start.
     public boolean isAfterKeptChange() {
         return StepNumber.isKept(step) || attributes.containsKey("change-kept");
     }
@@ -202,7 +202,8 @@ public final class HistoryEntry implements Attributed {
         return TransitionKey.parse(attributes.getOrDefault("transition-key", ""));
     }
 
-    /// With the report about it, if there is one. That of a failure replaces the agent's exit reason.
+    /// Returns this entry with its [MigrationReport] merged in, if there is one. The report of a failure replaces the agent's
+    /// exit reason.
     public HistoryEntry with(Collection<MigrationReport> reports) {
         if (!task.isMigration()) return this;
         String key = attribute("transition-key", "");
@@ -216,7 +217,8 @@ public final class HistoryEntry implements Attributed {
         return this;
     }
 
-    /// An abort is reported beforehand, and may come too late or have no effect.
+    /// Applies the report only if the operation has failed without a timeout: an abort is reported beforehand, and may come too
+    /// late or have no effect.
     private HistoryEntry failedFor(String reason, MigrationReport it) {
         if (!hasFailed() || status == ExecutionStatus.TIMED_OUT.code()) return this;
         var changed = new LinkedHashMap<>(attributes);
@@ -232,7 +234,7 @@ public final class HistoryEntry implements Attributed {
         return report.orElse(null) instanceof MigrationReport.Aborted;
     }
 
-    /// This probe as the successful end of a migration, in the transition of its beginning.
+    /// Converts this probe into a successful `migrate_from` that belongs to the same transition as `departure`.
     public HistoryEntry asArrivalOf(HistoryEntry departure, String newId) {
         var changed = new LinkedHashMap<>(attributes);
         for (String name : List.of("migrate_source", "migrate_target", "transition-key"))
@@ -243,7 +245,7 @@ public final class HistoryEntry implements Attributed {
         return new HistoryEntry(changed);
     }
 
-    /// This pending operation as it has ended if its node went away meanwhile.
+    /// Converts this pending operation into one that ended with an error, for a node that was lost meanwhile.
     public HistoryEntry cutOff(String reason, Instant at) {
         var changed = new LinkedHashMap<>(attributes);
         changed.put("op-status", Integer.toString(ExecutionStatus.ERROR.code()));

@@ -7,20 +7,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The order of a resource's operations, as far as their entries show it.
+/// Orders the history entries of a resource by age, as far as the entries show it.
 ///
 /// Operations on one node are numbered. Between nodes only the times of the last change can be compared. The order is
 /// not always transitive, so the entries are sorted by a plain merge sort that doesn't check for it.
 public final class HistoryOrder {
     private HistoryOrder() {}
 
-    /// Oldest first. Entries that compare equal end up in *reverse* document order.
+    /// Sorts the entries, oldest first. Entries that compare equal end up in *reverse* document order.
     public static List<HistoryEntry> sorted(List<HistoryEntry> inDocumentOrder) {
         return inDocumentOrder.size() < 2 ? inDocumentOrder : sort(inDocumentOrder.reversed());
     }
 
-    /// A recurring monitor keeps the number of its first call. So its failure would come before probes and monitors that
-    /// began later but reported earlier, and these would cancel it.
+    /// Moves the failure of a recurring monitor to the end if it is the latest result. Such a monitor keeps the number of its
+    /// first call, so its failure would sort before probes and monitors that began later but reported earlier, and these would
+    /// cancel it.
     public static List<HistoryEntry> withLateFailureLast(List<HistoryEntry> sorted) {
         for (int at = 0; at < sorted.size() - 1; at++) {
             HistoryEntry failure = sorted.get(at);
@@ -62,7 +63,7 @@ public final class HistoryOrder {
         return merged;
     }
 
-    /// The newest matching entry.
+    /// Returns the newest matching entry.
     public static Optional<HistoryEntry> newest(
             List<HistoryEntry> entries, Predicate<HistoryEntry> matches) {
         HistoryEntry newest = null;
@@ -77,7 +78,7 @@ public final class HistoryOrder {
         return compare(a, b) < 0;
     }
 
-    /// Negative if a happened before b, 0 if the order is unknown.
+    /// Returns a negative number if a happened before b, 0 if the order is unknown.
     public static int compare(HistoryEntry a, HistoryEntry b) {
         boolean sameNode = isSame(a.node(), b.node());
         if (sameNode && a.id().equals(b.id())) return 0;
@@ -120,8 +121,8 @@ public final class HistoryOrder {
         return 0;
     }
 
-    /// One of the two is still pending. It is the later one if both belong to the same transition or to different
-    /// clusters.
+    /// Compares two entries of which one is still pending. That is the later one if both belong to the same transition or to
+    /// different clusters.
     private static int byTransition(HistoryEntry a, HistoryEntry b) {
         var keyOfA = keyOf(a);
         var keyOfB = keyOf(b);

@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a host knows of a VM, and its agent doesn't report. `systoled` keeps the facts of its host in one transient attribute, which a
-/// healthy host doesn't have: `VM running|hidden TIME DOMAIN|VM definition-missing FILE`.
+/// A fact about a VM on one host that the VM's agent doesn't report, such as a missing disk or a stray guest. The scheduler
+/// reads it from the CIB. `systoled` keeps the facts of its host in one transient attribute, which a healthy host doesn't have:
+/// `VM running|hidden TIME DOMAIN|VM definition-missing FILE`.
 public sealed interface HostFact {
-    /// Pacemaker's tools don't show names that begin with `#`.
+    /// The name of the transient attribute. Pacemaker's tools don't show names that begin with `#`.
     String ATTRIBUTE = "#systole-facts";
 
+    /// Returns the id of the VM.
     String resource();
 
     /// The VM can't run on the host.
@@ -41,10 +43,11 @@ public sealed interface HostFact {
         FILE_MISSING,
         BRIDGE_MISSING,
 
-        /// No host reports it: it must outlast the host, so [DefinitionVersion#OUTDATED_HOSTS] has it.
+        /// Not reported by a host: it must survive the loss of the host, so it is stored in [DefinitionVersion#OUTDATED_HOSTS].
         DEFINITION_OUTDATED;
 
-        /// A guest may run without a disk that was detached, or a bridge that is isolated on purpose.
+        /// Whether the VM may work anyway: a guest may run without a disk that was detached, or a bridge that is isolated on
+        /// purpose.
         public boolean mayBeHarmless() {
             return this == FILE_MISSING || this == BRIDGE_MISSING;
         }
@@ -56,11 +59,11 @@ public sealed interface HostFact {
 
     /// The hypervisor runs the VM, although the cluster doesn't know that, or another host runs it too.
     ///
-    /// @param isHidden the agent can't find it, because the definition is missing or names another domain
-    /// @param seen     by the host's clock
+    /// @param isHidden whether the agent can't find the guest, because the definition is missing or names another domain
+    /// @param seen     when the guest was seen, by the host's clock
     record Running(String resource, boolean isHidden, Instant seen, String domain)
             implements HostFact {
-        /// A `systoled` that hangs must not prevent a recovery forever.
+        /// How long the fact is valid. A `systoled` that hangs must not prevent a recovery forever.
         public static final Duration LIFETIME = Duration.ofMinutes(3);
 
         public Instant expiry() {
@@ -72,7 +75,7 @@ public sealed interface HostFact {
         }
     }
 
-    /// Skips what it doesn't understand: a later version may have written it.
+    /// Parses the attribute. Skips unknown entries, because a later version may have written them.
     static List<HostFact> parse(String value) {
         var facts = new ArrayList<HostFact>();
         for (String entry : value.split("\\|", -1)) {
@@ -94,7 +97,7 @@ public sealed interface HostFact {
         return Optional.of(new Running(resource, kind.equals("hidden"), seen, words[1]));
     }
 
-    /// The value of the attribute.
+    /// Returns the value of the attribute.
     static String format(List<? extends HostFact> facts) {
         return facts.stream()
                 .map(it -> format(it).replaceAll("[|\"\\p{Cntrl}]", " "))

@@ -4,10 +4,11 @@ import io.systole.cib.document.Element;
 import io.systole.model.StepNumber;
 import java.util.Optional;
 
-/// A second copy of a [MigrationReport.Failed], under the key `RESOURCE>TARGET>KEY`. The entry of a failed migration is deleted after
-/// its backoff. This copy is valid for as long as the probe that followed on the target is recorded.
+/// Looks up the error of a failed migration after its history entry is gone. That entry is deleted after its backoff, so a
+/// second copy of the [MigrationReport.Failed] is kept under the key `RESOURCE>TARGET>KEY`. The copy is valid for as long as
+/// the probe that followed on the target is recorded.
 public final class LastingError {
-    /// That probe is planned within so many transitions.
+    /// The probe on the target is planned within this many transitions after the failure.
     private static final int TRANSITIONS = 5;
 
     private LastingError() {}
@@ -17,7 +18,7 @@ public final class LastingError {
                 ">", departure.resource(), departure.target(), departure.transitionKey());
     }
 
-    /// The error of the last failed migration to the target, if it has been reported.
+    /// Returns the error of the last failed migration to the target, if it has been reported.
     public static Optional<String> of(
             Element document, OperationHistories histories, String resource, String target) {
         Optional<String> found = Optional.empty();
@@ -28,7 +29,8 @@ public final class LastingError {
         return found;
     }
 
-    /// The probe has the migration's note: the number of failures in a row. False for any other kind of key.
+    /// Whether the probe that followed the migration is still recorded. It has the same note as the migration: the number of
+    /// failures in a row. Returns false for any other kind of key.
     public static boolean isValid(String key, OperationHistories histories) {
         String[] parts = key.split(">", 3);
         if (parts.length < 3) return false;

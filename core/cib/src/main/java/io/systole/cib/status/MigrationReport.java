@@ -11,23 +11,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What `systoled` knows about an operation of a live migration, and the agent doesn't report. A host keeps its reports in one
-/// transient attribute: `KEY aborted TEXT|KEY failed TEXT|KEY paused MILLISECONDS`.
+/// A report by `systoled` about an operation of a live migration, with details that the agent doesn't report. A host keeps its
+/// reports in one transient attribute: `KEY aborted TEXT|KEY failed TEXT|KEY paused MILLISECONDS`.
 public sealed interface MigrationReport {
-    /// Pacemaker's tools don't show names that begin with `#`.
+    /// The name of the transient attribute. Pacemaker's tools don't show names that begin with `#`.
     String ATTRIBUTE = "#systole-migration-reports";
 
-    /// The transition key of the operation.
+    /// Returns the transition key of the operation.
     String key();
 
-    /// `migrate_to` was aborted for a reason outside of the migration. That is no failed attempt.
+    /// `migrate_to` was aborted for a reason outside of the migration. It doesn't count as a failed attempt.
     record Aborted(String key, String reason) implements MigrationReport {}
 
-    /// Why `migrate_to` has failed.
+    /// `migrate_to` has failed with this error.
     record Failed(String key, String error) implements MigrationReport {
         private static final String GONE = "the guest no longer runs on its source";
 
-        /// For a guest that the hypervisor of the source does not find afterwards.
+        /// Creates the report of a failure after which the source's hypervisor does not find the guest.
         public static Failed withoutGuest(String key, Optional<String> error) {
             return new Failed(key, error.map(it -> it + "; " + GONE).orElse(GONE));
         }
@@ -37,9 +37,10 @@ public sealed interface MigrationReport {
         }
     }
 
-    /// How long the guest stood still before `migrate_from`.
+    /// How long the guest was paused before `migrate_from`.
     record Paused(String key, Duration pause) implements MigrationReport {}
 
+    /// Returns the reports in one `node_state`.
     static List<MigrationReport> in(Element nodeState) {
         for (Element attributes : nodeState.children())
             if (attributes.is("transient_attributes"))
@@ -50,7 +51,7 @@ public sealed interface MigrationReport {
         return List.of();
     }
 
-    /// Those of all hosts, by key.
+    /// Returns the reports of all hosts, by key.
     static Map<String, MigrationReport> all(Element document) {
         var reports = new LinkedHashMap<String, MigrationReport>();
         document.children("status")
@@ -59,7 +60,7 @@ public sealed interface MigrationReport {
         return reports;
     }
 
-    /// Skips what it doesn't understand: a later version may have written it.
+    /// Parses the attribute. Skips unknown entries, because a later version may have written them.
     private static List<MigrationReport> parse(String value) {
         var reports = new ArrayList<MigrationReport>();
         for (String each : value.split("\\|", -1)) {
@@ -78,7 +79,7 @@ public sealed interface MigrationReport {
         return reports;
     }
 
-    /// The value of the attribute.
+    /// Returns the value of the attribute.
     static String format(Collection<MigrationReport> reports) {
         return reports.stream()
                 .map(it -> it.format().replaceAll("[|\\p{Cntrl}]", " "))

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// One `node_state`: membership, transient attributes and operation history of a node.
+/// A `node_state` element of the CIB's status: membership, transient attributes and operation history of a node.
 public record NodeState(
         Map<String, String> attributes,
         List<NameValueBlock> transientAttributes,

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the nodes have recorded, by resource and node. Facts only; for one thread at a time.
+/// An index of the operation histories in a CIB's status, by resource and node. It does not interpret them. Not thread-safe.
 public final class OperationHistories {
     private final Map<String, List<NodeState>> states = new LinkedHashMap<>();
     private final Map<String, Map<String, List<HistoryEntry>>> entries = new HashMap<>();
@@ -33,7 +33,7 @@ public final class OperationHistories {
         }
     }
 
-    /// Reads only the histories of a document, which costs far less than reading all of it.
+    /// Reads only the histories of a CIB, which costs far less than reading all of it.
     public static OperationHistories of(Element document) {
         var nodes =
                 document.children("status")
@@ -66,33 +66,33 @@ public final class OperationHistories {
                 && !(entry.note() instanceof StepNumber.Note.MigrationFailures);
     }
 
-    /// Neither a migration nor a failure is recorded. That holds for most resources, and spares a look at each node.
+    /// Whether neither a migration nor a failure is recorded. That holds for most resources, and saves a scan of all nodes.
     public boolean isUneventful(String resource) {
         return !migrations.containsKey(resource) && !troubled.contains(resource);
     }
 
-    /// The live migrations of all resources.
+    /// Returns the live migrations of all resources.
     public List<RecordedMigration> migrations() {
         return migrations.values().stream().flatMap(List::stream).toList();
     }
 
-    /// The live migrations of the resource with exactly this name, in document order.
+    /// Returns the live migrations of the resource with exactly this name, in document order.
     public List<RecordedMigration> migrations(String resource) {
         return Collections.unmodifiableList(migrations.getOrDefault(resource, List.of()));
     }
 
-    /// The entry for leaving by this route; empty if there are several.
+    /// Returns the `migrate_to` entry for this route; empty if there are several.
     public Optional<HistoryEntry> departure(String resource, MigrationRoute route) {
         return only(resource, route.source(), Task.MIGRATE_TO, "migrate_target", route.target());
     }
 
-    /// The entry for arriving by this route; empty if there are several. A node keeps only its last arrival, so this may
-    /// belong to an earlier migration.
+    /// Returns the `migrate_from` entry for this route; empty if there are several. A node keeps only its last arrival, so this
+    /// may belong to an earlier migration.
     public Optional<HistoryEntry> arrival(String resource, MigrationRoute route) {
         return only(resource, route.target(), Task.MIGRATE_FROM, "migrate_source", route.source());
     }
 
-    /// The arrival that belongs to this departure: it did not end before it.
+    /// Returns the arrival that belongs to this departure: one by the same route that is not older.
     public Optional<HistoryEntry> arrivalOf(RecordedMigration departure) {
         return departure
                 .route()
@@ -110,22 +110,22 @@ public final class OperationHistories {
         return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }
 
-    /// Whether no operation of the resource has completed there.
+    /// Whether no operation of the resource has completed on the node.
     public boolean isUnknownOn(String node, String resource) {
         return entries(node, resource).stream().allMatch(it -> it.exitCode() == ExitCode.NONE_YET);
     }
 
-    /// Names of the nodes with histories, in document order.
+    /// Returns the names of the nodes with histories, in document order.
     public List<String> nodes() {
         return List.copyOf(states.keySet());
     }
 
-    /// Entries in document order. Both names must match exactly.
+    /// Returns the entries of a resource on a node, in document order. Both names must match exactly.
     public List<HistoryEntry> entries(String node, String resource) {
         return entries.computeIfAbsent(node, this::index).getOrDefault(resource, List.of());
     }
 
-    /// The entries of a node by resource, in document order.
+    /// Returns the entries of a node by resource, in document order.
     public Map<String, List<HistoryEntry>> on(String node) {
         return Collections.unmodifiableMap(entries.computeIfAbsent(node, this::index));
     }

@@ -5,16 +5,16 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A disk whose image in a VM's definition is not the one that the guest writes to, as after a snapshot. It is noted in the
-/// meta-attribute [#ATTRIBUTE], which outlasts the VM's host: `TARGET DEFINED USED`, several separated by `|`.
+/// A disk whose image in a VM's definition is not the one that the guest writes to, as after a snapshot. It is stored in the
+/// meta-attribute [#ATTRIBUTE], which survives the loss of the VM's host: `TARGET DEFINED USED`, several separated by `|`.
 ///
-/// @param target  such as `vda`
+/// @param target  the device in the guest, such as `vda`
 /// @param defined the image that the definition names
 /// @param used    the image that has the guest's latest data
 public record OutdatedDisk(String target, String defined, String used) {
     public static final String ATTRIBUTE = "systole-outdated-disks";
 
-    /// Skips what it doesn't understand.
+    /// Parses the meta-attribute, and skips malformed entries.
     public static List<OutdatedDisk> parse(String value) {
         return Stream.of(value.split("\\|", -1))
                 .map(it -> it.split(" ", -1))
@@ -38,7 +38,7 @@ public record OutdatedDisk(String target, String defined, String used) {
         return word.replace("%7C", "|").replace("%20", " ").replace("%25", "%");
     }
 
-    /// As a clause about the VM.
+    /// Describes the problem as a clause about the VM.
     public String describe() {
         return "its definition names %s for the disk %s, but its latest data is in %s"
                 .formatted(defined, target, used);

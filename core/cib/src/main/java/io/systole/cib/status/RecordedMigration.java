@@ -6,15 +6,16 @@ import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import java.util.Optional;
 
-/// One attempt at live migration, as one of its ends has recorded it: the source by `migrate_to`, the target by `migrate_from`.
+/// One attempt at live migration, as one of its two nodes has recorded it in the CIB: the source by `migrate_to`, the target by
+/// `migrate_from`.
 ///
-/// @param resource its id in the histories
+/// @param resource the resource's id in the histories
 /// @param host     the node that recorded the entry
 /// @param route    empty if the entry doesn't name both nodes; then only its own host is known
 public record RecordedMigration(
         String resource, String host, Optional<MigrationRoute> route, HistoryEntry entry) {
 
-    /// Empty for other operations, and for an entry that names another node than the one that recorded it.
+    /// Returns empty for other operations, and for an entry that names another node than the one that recorded it.
     static Optional<RecordedMigration> of(String resource, String host, HistoryEntry entry) {
         if (!entry.task().isMigration()) return Optional.empty();
         return Optional.of(new RecordedMigration(resource, host, entry.route(), entry))
@@ -25,7 +26,7 @@ public record RecordedMigration(
         return entry.task().equals(Task.MIGRATE_TO);
     }
 
-    /// Whether the agent is at work on it. Never with `record-pending=false`.
+    /// Whether the operation is still running. Never true with `record-pending=false`.
     public boolean isPending() {
         return entry.isPending();
     }
@@ -34,7 +35,8 @@ public record RecordedMigration(
         return entry.hasFailed();
     }
 
-    /// Whether the policy `continuity` has planned it. The cluster option doesn't prove that: Pacemaker's scheduler ignores it.
+    /// Whether the policy `continuity` has planned the migration. The cluster option doesn't prove that: Pacemaker's scheduler
+    /// ignores it.
     public boolean isPlannedByContinuity() {
         return entry.note() instanceof StepNumber.Note.MigrationFailures;
     }
@@ -52,15 +54,15 @@ public record RecordedMigration(
                 && !foundNothingToMigrate();
     }
 
-    /// The resource had left before, for example because a new DC has repeated the migration. `VirtualDomain` exits with a generic
-    /// error then.
+    /// Whether the resource had already left, for example because a new DC has repeated the migration. `VirtualDomain` exits
+    /// with a generic error then.
     public boolean foundNothingToMigrate() {
         return isDeparture()
                 && (entry.exitCode() == ExitCode.NOT_RUNNING
                         || entry.attribute("exit-reason", "").endsWith("Not active locally!"));
     }
 
-    /// Whether the agent has ended by itself.
+    /// Whether the agent has exited by itself.
     public boolean isAnswered() {
         return entry.status() == ExecutionStatus.DONE.code()
                 || entry.status() == ExecutionStatus.ERROR.code();
@@ -70,12 +72,12 @@ public record RecordedMigration(
         return route.isPresent();
     }
 
-    /// The host that recorded the entry, if that doesn't name both nodes.
+    /// Returns the source node, or the recording host if the entry doesn't name both nodes.
     public String source() {
         return route.map(it -> it.source().value()).orElse(host);
     }
 
-    /// The host that recorded the entry, if that doesn't name both nodes.
+    /// Returns the target node, or the recording host if the entry doesn't name both nodes.
     public String target() {
         return route.map(it -> it.target().value()).orElse(host);
     }

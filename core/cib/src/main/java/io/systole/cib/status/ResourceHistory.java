@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// One `lrm_resource`: the history of one resource on one node, in document order.
+/// An `lrm_resource` element of the CIB's status: the operation history of one resource on one node, in document order.
 public record ResourceHistory(Map<String, String> attributes, List<HistoryEntry> entries)
         implements Attributed {
     public ResourceHistory {
         entries = List.copyOf(entries);
     }
 
-    /// Of one `lrm_resource`.
+    /// Reads one `lrm_resource`.
     public static ResourceHistory of(Element resource) {
         var entries = new ArrayList<HistoryEntry>(resource.children().size());
         for (Element entry : resource.children()) {
@@ -28,7 +28,7 @@ public record ResourceHistory(Map<String, String> attributes, List<HistoryEntry>
         return new ResourceHistory(resource.attributes(), entries);
     }
 
-    /// All of one `node_state`, with its reports about migrations.
+    /// Reads all histories of one `node_state`, with its migration reports merged in.
     public static List<ResourceHistory> in(Element nodeState) {
         var histories = new ArrayList<ResourceHistory>();
         for (Element resource : elementsIn(nodeState))
@@ -43,7 +43,7 @@ public record ResourceHistory(Map<String, String> attributes, List<HistoryEntry>
                 attributes, entries.stream().map(it -> it.with(reports)).toList());
     }
 
-    /// For readers that skip the histories that have not changed.
+    /// Returns the unparsed histories of a `node_state`, for readers that skip the histories that have not changed.
     public static List<Element> elementsIn(Element nodeState) {
         return nodeState
                 .child("lrm")
@@ -52,7 +52,8 @@ public record ResourceHistory(Map<String, String> attributes, List<HistoryEntry>
                 .orElse(List.of());
     }
 
-    /// Whether it only says that a probe has not found the resource, as expected. In a large cluster, nine histories in ten do.
+    /// Whether the history only says that a probe has not found the resource, as expected. In a large cluster, nine histories
+    /// in ten do.
     public boolean isOnlyAbsence() {
         if (entries.size() != 1) return false;
         HistoryEntry only = entries.getFirst();

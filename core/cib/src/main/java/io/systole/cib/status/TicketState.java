@@ -3,7 +3,7 @@ package io.systole.cib.status;
 import io.systole.cib.document.Attributed;
 import java.util.Map;
 
-/// One `ticket_state`: whether this site may run the resources that need the ticket.
+/// A `ticket_state` element of the CIB's status: whether this site may run the resources that need the ticket.
 public record TicketState(Map<String, String> attributes) implements Attributed {
     public String id() {
         return attribute("id", "");

@@ -3,8 +3,8 @@ package io.systole.cib.status;
 import io.systole.model.LenientParser;
 import java.util.Optional;
 
-/// Identifies the action and the transition an operation belonged to, and has the exit code that was expected:
-/// `ACTION:TRANSITION:EXPECTED:UUID`.
+/// The `transition-key` of a history entry, `ACTION:TRANSITION:EXPECTED:UUID`. It identifies the action and the transition that
+/// the operation belonged to, and has the expected exit code.
 public record TransitionKey(long action, long transition, int expectedExitCode, String uuid) {
     public static Optional<TransitionKey> parse(String text) {
         int first = text.indexOf(':');
@@ -24,7 +24,7 @@ public record TransitionKey(long action, long transition, int expectedExitCode, 
                         text.substring(third + 1)));
     }
 
-    /// Reads `STATUS:RC;KEY`.
+    /// Reads the key from a `transition-magic`: `STATUS:RC;KEY`.
     public static Optional<TransitionKey> ofMagic(String magic) {
         int at = magic.indexOf(';');
         return at < 0 ? Optional.empty() : parse(magic.substring(at + 1));

@@ -2,7 +2,8 @@ package io.systole.cib.validation;
 
 import java.util.List;
 
-/// The allowed values of an attribute, in any case. Legacy values are accepted, but not suggested.
+/// The values that validation allows for an attribute of the CIB, regardless of case. Legacy values are accepted, but not
+/// suggested.
 record AllowedValues(List<String> current, List<String> legacy) {
     static AllowedValues of(String... words) {
         return new AllowedValues(List.of(words), List.of());
@@ -17,7 +18,7 @@ record AllowedValues(List<String> current, List<String> legacy) {
                 || legacy.stream().anyMatch(text::equalsIgnoreCase);
     }
 
-    /// `Allowed are Mandatory, Optional and Serialize.`
+    /// Returns advice such as `Allowed are Mandatory, Optional and Serialize.`
     String advice() {
         if (current.size() == 1) return "Allowed is " + current.getFirst() + ".";
         String butLast = String.join(", ", current.subList(0, current.size() - 1));

@@ -10,13 +10,14 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Finds all problems in a document, in the order of its lines.
+/// Validates a CIB, and returns all its errors and warnings in line order. This is the entry point of the package, and calls
+/// the other validators.
 ///
-/// An error keeps the document from doing what was intended. A warning says what is done instead.
+/// An error keeps the CIB from doing what was intended. A warning says what is done instead.
 public final class CibValidator {
     private CibValidator() {}
 
-    /// Checks a text, including whether it is well-formed XML.
+    /// Validates the text of a CIB, including whether it is well-formed XML.
     public static List<Problem> check(CharSequence text, String fileName) {
         return switch (XmlTreeReader.parse(new StringReader(text.toString()), fileName)) {
             case XmlTreeReader.Parsed.Broken(var problem) -> List.of(problem);

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Checks the names and values of cluster options.
+/// Validates the names and values of the cluster options in a CIB.
 final class ClusterOptionValidator {
     private sealed interface Type {
         record Bool() implements Type {}

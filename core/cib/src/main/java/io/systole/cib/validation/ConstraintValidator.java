@@ -6,7 +6,7 @@ import io.systole.model.SpellingSuggestion;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/// Checks that the resources and nodes in constraints exist, and that the other attributes are valid.
+/// Validates the constraints in a CIB: their resources and nodes must exist, and their other attributes must be valid.
 final class ConstraintValidator {
     private static final AllowedValues KINDS =
             AllowedValues.of("Mandatory", "Optional", "Serialize");
@@ -31,10 +31,10 @@ final class ConstraintValidator {
     }
 
     static void check(Element root, DefinedNames names, ProblemCollector problems) {
-        var checks = new ConstraintValidator(names, problems);
+        var validator = new ConstraintValidator(names, problems);
         root.child("configuration")
                 .flatMap(it -> it.child("constraints"))
-                .ifPresent(it -> it.children().forEach(checks::constraint));
+                .ifPresent(it -> it.children().forEach(validator::constraint));
     }
 
     private void constraint(Element element) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The names that a document defines and that other parts of it may refer to.
+/// An index of the resources, templates, tags, nodes and ids that a CIB defines. The validators check references against it.
 final class DefinedNames {
     private final Set<String> resources = new LinkedHashSet<>();
     private final Set<String> templates = new LinkedHashSet<>();
@@ -55,8 +55,7 @@ final class DefinedNames {
         }
     }
 
-    /// The meta-attribute `remote-node` of a virtual machine defines a guest node and the resource that
-    /// connects to it.
+    /// The meta-attribute `remote-node` of a VM defines a guest node and the resource that connects to it.
     private void addGuestNode(Element pair) {
         if (!pair.attribute("name", "").equals("remote-node")) return;
         pair.attribute("value")

@@ -2,7 +2,7 @@ package io.systole.cib.validation;
 
 import io.systole.cib.document.Element;
 
-/// How messages name an element: `colocation 'web-with-db'`.
+/// Names an element of the CIB in validation messages: `colocation 'web-with-db'`.
 final class ElementLabel {
     private ElementLabel() {}
 
@@ -37,12 +37,12 @@ final class ElementLabel {
         };
     }
 
-    /// The usual consequence of a fault: `The colocation is ignored.`
+    /// Returns the usual consequence of a fault: `The colocation is ignored.`
     static String ignored(Element element) {
         return "The " + kind(element) + " is ignored.";
     }
 
-    /// `an order`, `a colocation`.
+    /// Returns the kind with its article: `an order`, `a colocation`.
     static String withArticle(Element element) {
         String kind = kind(element);
         return ("aeio".indexOf(kind.charAt(0)) >= 0 ? "an " : "a ") + kind;

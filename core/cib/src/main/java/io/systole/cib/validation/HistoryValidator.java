@@ -6,7 +6,7 @@ import io.systole.model.ExecutionStatus;
 import io.systole.model.LenientParser;
 import java.util.Set;
 
-/// Checks the recorded status. Invalid entries are ignored.
+/// Validates the status section of a CIB, and warns about the invalid entries, which are ignored.
 final class HistoryValidator {
     private static final String IGNORED = "It is ignored.";
     private static final Set<String> TASKS =

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// Checks that the elements of the configuration have ids, and that no two have the same. Nodes are compared
-/// only with nodes, because a remote node and its connection resource share their id.
+/// Checks that the elements of a CIB's configuration have ids, and that no two have the same. Nodes are compared only with
+/// nodes, because a remote node and its connection resource share their id.
 final class IdValidator {
     private static final Set<String> ID_REQUIRED =
             Set.of(

@@ -5,7 +5,7 @@ import io.systole.cib.document.Element;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Checks nodes and the fencing topology.
+/// Validates the nodes and the fencing topology in a CIB.
 final class NodeValidator {
     private static final AllowedValues TYPES =
             AllowedValues.of("member", "remote").orLegacy("normal", "ping");

@@ -6,7 +6,7 @@ import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import java.util.HashMap;
 
-/// Checks the operations of a resource: interval, timeout, role and what follows a failure.
+/// Validates the `op` elements of a resource: interval, timeout, role and `on-fail`.
 final class OperationValidator {
     static final AllowedValues ROLES =
             AllowedValues.of("Stopped", "Started", "Unpromoted", "Promoted")

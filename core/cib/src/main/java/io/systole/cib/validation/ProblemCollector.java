@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Collects problems, and contains the checks and messages that are used often.
+/// Collects the problems that the CIB validators find, and provides their common checks of truth values, scores and
+/// enumerations.
 final class ProblemCollector {
     private static final String BOOLEANS =
             "Allowed are true and false (or yes and no, on and off, 1 and 0).";
@@ -39,7 +40,7 @@ final class ProblemCollector {
         error(at, what, consequence, "");
     }
 
-    /// An error for which the whole element is ignored. The message begins with its label.
+    /// Adds an error for which the whole element is ignored. The message begins with its label.
     void ignored(Element element, String what, String advice) {
         error(
                 element,

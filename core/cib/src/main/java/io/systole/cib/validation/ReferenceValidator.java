@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.ReferenceResolver;
 import io.systole.model.SpellingSuggestion;
 
-/// Checks elements that refer to others by id: those with an `id-ref`, and the entries of tags.
+/// Validates the elements of a CIB that refer to others by id: those with an `id-ref`, and the entries of tags.
 final class ReferenceValidator {
 
     private ReferenceValidator() {}

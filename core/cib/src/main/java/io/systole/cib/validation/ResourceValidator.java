@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Checks resources: their kind, their agent or template, and their meta-attributes.
+/// Validates the resources in a CIB: their kind, their agent or template, and their meta-attributes.
 final class ResourceValidator {
     private static final Set<String> KINDS =
             Set.of("primitive", "group", "clone", "master", "bundle", "template");
@@ -90,14 +90,14 @@ final class ResourceValidator {
     }
 
     static void check(Element root, DefinedNames names, ProblemCollector problems) {
-        var checks = new ResourceValidator(names, problems);
+        var validator = new ResourceValidator(names, problems);
         var configuration = root.child("configuration");
         for (Element element :
                 configuration
                         .flatMap(it -> it.child("resources"))
                         .map(Element::children)
                         .orElse(List.of())) {
-            if (KINDS.contains(kind(element))) checks.resource(element);
+            if (KINDS.contains(kind(element))) validator.resource(element);
             else
                 problems.warning(
                         element,
@@ -106,7 +106,7 @@ final class ResourceValidator {
         }
         configuration
                 .flatMap(it -> it.child("rsc_defaults"))
-                .ifPresent(it -> checks.metaAttributes(it, "resource defaults"));
+                .ifPresent(it -> validator.metaAttributes(it, "resource defaults"));
     }
 
     private static String kind(Element element) {

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/// Checks the conditions of rules. An invalid condition never passes.
+/// Validates the rules in a CIB and their conditions. An invalid condition never passes.
 record RuleValidator(ProblemCollector problems) {
     private static final AllowedValues COMPARISONS =
             AllowedValues.of("defined", "not_defined", "eq", "ne", "lt", "lte", "gt", "gte");
@@ -24,14 +24,14 @@ record RuleValidator(ProblemCollector problems) {
             "Write 2025-03-01, 2025-03-01T20:15 or 2025-03-01 20:15:00+01:00.";
 
     static void check(Element root, ProblemCollector problems) {
-        var checks = new RuleValidator(problems);
+        var validator = new RuleValidator(problems);
         root.child("configuration")
                 .ifPresent(it ->
                         it.visit(element -> {
                             if (element.is("rsc_location"))
-                                element.children("rule").forEach(checks::locationRule);
+                                element.children("rule").forEach(validator::locationRule);
                             if (element.is("rule") && element.attribute("id-ref").isEmpty())
-                                checks.rule(element);
+                                validator.rule(element);
                         }));
     }
 

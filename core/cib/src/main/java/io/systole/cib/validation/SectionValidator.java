@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// Checks that no section appears twice.
+/// Checks that a CIB has a configuration, and that none of its sections appears twice.
 final class SectionValidator {
     private static final Set<String> SINGLE =
             Set.of(

@@ -3,11 +3,11 @@ package io.systole.cib.validation;
 import io.systole.cib.document.Element;
 import java.util.Optional;
 
-/// A value that is checked: that of an attribute, or of a name/value pair.
+/// A value under validation, from an XML attribute or a name/value pair of the CIB, with its context for messages.
 ///
-/// @param subject how messages name what it belongs to
+/// @param subject the label of the value's owner in messages
 record Setting(Element at, String subject, String name, String text) {
-    /// Empty if the attribute is missing.
+    /// Returns empty if the attribute is missing.
     static Optional<Setting> of(Element element, String attribute) {
         return of(element, ElementLabel.of(element), attribute);
     }
@@ -16,7 +16,7 @@ record Setting(Element at, String subject, String name, String text) {
         return element.attribute(attribute).map(it -> new Setting(element, subject, attribute, it));
     }
 
-    /// The same, for a message that has another word for it.
+    /// Returns a copy that messages call by another name.
     Setting called(String word) {
         return new Setting(at, subject, word, text);
     }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reads name/value blocks and rules.
+/// Converts the name/value blocks and rules of a CIB from elements to records.
 record BlockReader(ReferenceResolver references) {
-    /// All blocks with that name among the children of an element, in document order.
+    /// Returns all blocks with that name among the children of an element, in document order.
     List<NameValueBlock> blocks(Element parent, String name) {
         List<NameValueBlock> blocks = List.of();
         for (Element child : parent.children()) {
@@ -54,7 +54,7 @@ record BlockReader(ReferenceResolver references) {
         return Optional.of(new NameValue(target.get().id(), name.get(), value.get()));
     }
 
-    /// A rule without an id, which never passes, if the reference can't be resolved.
+    /// Reads a rule. If its reference can't be resolved, returns a rule without an id, which never passes.
     Condition.Rule rule(Element element) {
         var target = references.follow(element);
         if (target.isEmpty()) return new Condition.Rule("", Map.of(), List.of());

@@ -12,7 +12,7 @@ import java.util.Optional;
 final class ChangedCibReader {
     private ChangedCibReader() {}
 
-    /// Returns nothing if more has changed, or if an `id-ref` may lead from one part into the other.
+    /// Returns empty if more has changed, or if an `id-ref` may lead from one part into the other.
     static Optional<Cib> read(Element root, Cib original) {
         if (original.hasReferences()
                 || !root.attribute("validate-with").equals(original.attribute("validate-with"))
@@ -43,7 +43,7 @@ final class ChangedCibReader {
                         false));
     }
 
-    /// Elements are equal only to themselves, so comparing them costs nothing.
+    /// Returns the sections that a copy may share. Elements are equal only to themselves, so comparing them costs nothing.
     private static List<Element> shared(Element root) {
         return root.children("configuration")
                 .flatMap(it -> it.children().stream())

@@ -11,14 +11,13 @@ import java.io.StringReader;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads a CIB from text.
+/// Parses a [Cib] from XML text or from an element tree.
 ///
-/// Refuses only a text that is not a CIB, or whose schema Systole can't read.
-/// `cib.check` finds all other problems.
+/// Refuses only a text that is not a CIB, or whose schema Systole can't read. `CibValidator` finds all other problems.
 public final class CibReader {
     private CibReader() {}
 
-    /// The encoding is the one the document declares, or UTF-8.
+    /// Reads a CIB in the encoding that it declares, or else in UTF-8.
     public static ReadResult read(InputStream in, String fileName) {
         return result(XmlTreeReader.parse(in, fileName), fileName);
     }
@@ -31,24 +30,24 @@ public final class CibReader {
         return read(new StringReader(text.toString()), fileName);
     }
 
-    /// Reads a tree without checking its schema, such as one that was changed after it was read, for the Pacemaker
+    /// Converts a tree to a [Cib] without checking its schema, for example after an edit. It is read for the Pacemaker version
     /// that it names.
     public static Cib understand(Element root) {
         return understand(root, pacemakerOf(root));
     }
 
-    /// The same for a certain Pacemaker, such as the installed one.
+    /// Converts a tree to a [Cib] for the given Pacemaker version, such as the installed one.
     public static Cib understand(Element root, PacemakerVersion pacemaker) {
         return understandWithoutComments(TreeEdit.withoutComments(root), pacemaker);
     }
 
-    /// Reads a changed copy of a CIB, for the same Pacemaker. What the two have in common may be shared.
+    /// Reads a changed copy of a CIB, for the same Pacemaker version. Unchanged parts may be shared with the original.
     public static Cib understand(Element changed, Cib original) {
         return ChangedCibReader.read(changed, original)
                 .orElseGet(() -> understand(changed, original.pacemaker()));
     }
 
-    /// The Pacemaker that `dc-version` names, else the newest.
+    /// Returns the Pacemaker version that `dc-version` names, or else the newest.
     public static PacemakerVersion pacemakerOf(Element root) {
         return root.child("configuration").flatMap(it -> it.child("crm_config")).stream()
                 .flatMap(Element::everything)
@@ -67,13 +66,13 @@ public final class CibReader {
         return new Cib(root, configuration, status, pacemaker, references.wasAsked());
     }
 
-    /// The problems that make {@link #read} refuse a tree; empty if it accepts it.
+    /// Returns the problems that make {@link #read} refuse a tree; empty if it accepts it.
     public static List<Problem> refusals(Element root, String fileName) {
         var problems = Schema.problems(root, fileName);
         return problems.isEmpty() ? ImplicitIds.collisions(root, fileName) : problems;
     }
 
-    /// The warning that the document comes from a Pacemaker that is newer than Systole.
+    /// Returns a warning if the CIB comes from a Pacemaker that is newer than Systole.
     public static Optional<Problem> novelty(Element root, String fileName) {
         return Schema.novelty(root, fileName);
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 
-/// Writes a tree as text: two spaces for each level, one line for each tag, no XML declaration.
+/// Writes an element tree as XML: two spaces for each level, one line for each tag, no XML declaration.
 ///
 /// Reading the text and writing it again gives the same text.
 public final class CibWriter {

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Reads the configuration section.
+/// Converts the configuration section of a CIB from elements to a [Configuration].
 ///
-/// Most sections are found by name, anywhere in the document. A section that appears twice counts as missing.
+/// Most sections are found by name, anywhere in the CIB. A section that appears twice counts as missing.
 final class ConfigurationReader {
     private final Element root;
     private final SectionFinder sections;

@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/// Reads constraints, and skips unknown elements.
+/// Converts the constraints of a CIB from elements to records, and skips unknown elements.
 final class ConstraintReader {
     private final ReferenceResolver references;
     private final BlockReader blocks;
@@ -48,8 +48,8 @@ final class ConstraintReader {
         return location.children("rule").map(blocks::rule).toList();
     }
 
-    /// A reference that can't be resolved ends the list. After one that can, the list continues with the sets
-    /// that follow the *referenced* set, as in Pacemaker.
+    /// Reads the resource sets. A reference that can't be resolved ends the list. After one that can, the list continues with
+    /// the sets that follow the *referenced* set, as in Pacemaker.
     private List<ResourceSet> sets(Element constraint) {
         if (constraint.child("resource_set").isEmpty()) return List.of();
         var sets = new ArrayList<ResourceSet>();

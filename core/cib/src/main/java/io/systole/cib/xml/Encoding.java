@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 import java.util.regex.Pattern;
 
-/// Detects the encoding of a document from its byte order mark or its declaration. Without either it is UTF-8.
+/// Detects the encoding of an XML document from its byte order mark or its declaration. Without either it is UTF-8.
 ///
 /// Bytes that are invalid in that encoding end the reading with a `CharacterCodingException`, or, in UTF-8,
 /// with an error from the parser.
@@ -47,7 +47,7 @@ final class Encoding {
                 : reader(in, declared);
     }
 
-    /// In a class of its own, so that the pattern is compiled only for documents with a declaration.
+    /// Holds the pattern in a class of its own, so that it is compiled only for documents with a declaration.
     private static final class Declaration {
         static final Pattern ENCODING =
                 Pattern.compile("^<\\?xml[^>]*\\sencoding\\s*=\\s*[\"']([^\"']+)[\"']");

@@ -13,13 +13,13 @@ import java.util.Set;
 
 /// Refuses a CIB in which an implicit resource has the id of another resource.
 ///
-/// Guest nodes and bundles imply resources that are not written in the CIB, so Pacemaker's schema does not keep their ids unique.
-/// History and actions name a resource only by its id: with two of them, no plan can tell which one runs.
+/// Guest nodes and bundles imply resources that are not written in the CIB, so Pacemaker's schema does not keep their ids
+/// unique. History and actions name a resource only by its id: with two of them, no plan can determine which one runs.
 final class ImplicitIds {
     private static final Set<String> RESOURCES =
             Set.of("primitive", "group", "clone", "master", "bundle");
 
-    /// @param implied what it is of the element, as `the guest node`; empty for the element itself
+    /// @param implied the kind of implicit resource, such as `the guest node`; empty for the element itself
     private record Owner(Element element, String implied) {
         String describe() {
             return "%s '%s'"

@@ -4,7 +4,8 @@ import io.systole.cib.document.Element;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Splits a location with several rules, or with a `lifetime`, into locations with one rule each.
+/// Splits a location constraint with several rules, or with a `lifetime`, into locations with one rule each. This is part of
+/// the upgrade to schema 4.0.
 ///
 /// The rules of the lifetime must pass in addition to the location's own. For a location that names a node, a
 /// rule is created from the node.

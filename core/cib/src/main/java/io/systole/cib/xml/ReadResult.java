@@ -4,7 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.Problem;
 import java.util.List;
 
-/// The result of reading a document.
+/// The result of parsing a CIB: the [Cib], or the reasons why it was refused.
 public sealed interface ReadResult {
     record Read(Cib cib) implements ReadResult {}
 

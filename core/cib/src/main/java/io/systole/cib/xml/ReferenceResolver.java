@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Resolves `id-ref`: an element with this attribute stands for the element of the same name with this `id`,
-/// anywhere in the document. A reference to another reference is not followed. If no element has the id, or
-/// several have, the reference can't be resolved.
+/// Resolves `id-ref` in a CIB: an element with this attribute stands for the element of the same name with this `id`, anywhere
+/// in the CIB. A reference to another reference is not followed. If no element has the id, or several have, the reference can't
+/// be resolved.
 ///
-/// The index of ids is created on first use, because most documents have no references.
+/// The index of ids is created on first use, because most CIBs have no references.
 public final class ReferenceResolver {
     public static final Set<String> REFERABLE =
             Set.of(
@@ -35,14 +35,14 @@ public final class ReferenceResolver {
     private final boolean namesOfReferencesCount;
     private @Nullable Map<Key, List<Place>> index;
 
-    /// @param original the document before its schema upgrade, which determines whether names of references count
+    /// @param original the CIB before its schema upgrade, which determines whether names of references count
     ReferenceResolver(Element root, Element original) {
         this.root = root;
         this.namesOfReferencesCount =
                 Schema.of(original).filter(schema -> schema.below(Schema.V4_0)).isPresent();
     }
 
-    /// The element itself, or the one it refers to.
+    /// Returns the element itself, or the one it refers to.
     Optional<Element> follow(Element element) {
         var reference = element.attribute("id-ref");
         return reference.isEmpty()

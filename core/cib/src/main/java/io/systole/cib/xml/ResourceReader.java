@@ -17,10 +17,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reads resources and merges in their templates. Leaves out resources that can't be understood, groups without
-/// members and clones without a child.
+/// Converts the resources of a CIB from elements to records, and merges in their templates. Leaves out resources that can't be
+/// understood, groups without members and clones without a child.
 final class ResourceReader {
-    /// What resources inherit from a template.
+    /// The settings that resources inherit from a template.
     private record Template(
             Element element,
             List<NameValueBlock> metaAttributes,
@@ -93,7 +93,7 @@ final class ResourceReader {
                         Optional.empty()));
     }
 
-    /// The resource's own blocks follow those of the template, because of equal scores the later one takes
+    /// The resource's own blocks follow those of the template, because among blocks with equal scores the later one takes
     /// precedence.
     private PrimitiveDefinition primitive(Element element, Template template) {
         return new PrimitiveDefinition(
@@ -132,8 +132,8 @@ final class ResourceReader {
                 blocks.blocks(op, "instance_attributes"));
     }
 
-    /// The resource's own operations, then those of the template, except for those with the same name and role.
-    /// A resource whose operations are a reference inherits none.
+    /// Returns the resource's own operations, then those of the template, except for those with the same name and role. A
+    /// resource whose operations are a reference inherits none.
     private List<OperationDefinition> merged(Element element, Template template) {
         var own = element.child("operations");
         if (own.isEmpty()) return template.operations;

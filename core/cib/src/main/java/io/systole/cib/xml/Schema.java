@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The schema of a document (`validate-with`), and whether Systole supports it.
+/// Reads the schema version of a CIB (`validate-with`), and checks whether Systole supports it.
 final class Schema {
     /// The newest `crm_feature_set` that Systole knows.
     private static final String NEWEST_FEATURES = "3.20.5";
@@ -22,8 +22,8 @@ final class Schema {
     static final Version V3_0 = Version.parse("3.0");
     static final Version V4_0 = Version.parse("4.0");
 
-    /// What resources and constraints are made of. A newer schema may add a kind of them: passing over it would stop
-    /// what it describes.
+    /// The elements that resources and constraints consist of. A newer schema may add another kind, and skipping it would stop
+    /// the resources that it describes.
     private static final Set<String> KNOWN_ELEMENTS =
             Set.of(
                     ("resources primitive template group clone master bundle docker podman rkt network"
@@ -45,8 +45,8 @@ final class Schema {
 
     private Schema() {}
 
-    /// Empty if the document declares no schema, an unknown one, or `none`, which means no validation and no
-    /// upgrade.
+    /// Returns the schema version. Empty if the CIB declares no schema, an unknown one, or `none`, which means no validation
+    /// and no upgrade.
     static Optional<Version> of(Element root) {
         return root.attribute("validate-with").filter(Schema::isVersion).map(Schema::version);
     }

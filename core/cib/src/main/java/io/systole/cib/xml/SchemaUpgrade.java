@@ -4,10 +4,10 @@ import io.systole.cib.document.Element;
 import io.systole.model.PacemakerVersion;
 import io.systole.model.Version;
 
-/// Upgrades a document with an older schema, so that the readers need to know only the newest one.
+/// Upgrades a CIB with an older schema, so that the readers need to know only the newest one.
 ///
-/// Changes only what affects the meaning of the configuration. A document with the newest schema, or with
-/// `none`, is returned as it is. The upgraded tree is never written back.
+/// Changes only what affects the meaning of the configuration. A CIB with the newest schema, or with `none`, is returned as it
+/// is. The upgraded tree is never written back.
 final class SchemaUpgrade {
     private SchemaUpgrade() {}
 

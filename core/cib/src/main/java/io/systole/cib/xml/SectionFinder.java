@@ -7,8 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the sections of a document by name, at any depth. A section that appears more than once counts as
-/// missing.
+/// Finds the sections of a CIB by name, at any depth. A section that appears more than once counts as missing.
 final class SectionFinder {
     private static final Set<String> NAMES =
             Set.of("op_defaults", "rsc_defaults", "crm_config", "nodes", "tags", "status");

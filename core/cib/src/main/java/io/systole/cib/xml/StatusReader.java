@@ -8,7 +8,7 @@ import io.systole.cib.status.TicketState;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads the status section.
+/// Converts the status section of a CIB from elements to a [Status].
 final class StatusReader {
     private final SectionFinder sections;
     private final BlockReader blocks;

@@ -2,8 +2,8 @@ package io.systole.cib.xml;
 
 import org.jspecify.annotations.Nullable;
 
-/// Keeps one string object for each short text, because a few values make up most of a document. Newer texts
-/// replace older ones, so the cache stays small.
+/// Deduplicates short strings while XML is parsed, because a few values make up most of a CIB. Newer strings replace older
+/// ones, so the cache stays small.
 final class StringCache {
     private static final int MAX_LENGTH = 40;
     private static final int BITS = 13;

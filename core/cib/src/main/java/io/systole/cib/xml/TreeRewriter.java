@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// Changes parts of a tree. An element without changes in it stays the same object.
+/// Rewrites parts of an element tree for the schema upgrades. An element without changes in it stays the same object.
 final class TreeRewriter {
     private TreeRewriter() {}
 

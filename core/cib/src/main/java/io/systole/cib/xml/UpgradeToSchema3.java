@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Upgrades what was different before schema 3.0: cluster options with underscores, defaults among the cluster
+/// Upgrades a CIB's configuration to schema 3.0. It converts cluster options with underscores, defaults among the cluster
 /// options, and `requires` of operations.
 final class UpgradeToSchema3 {
     private static final Set<String> WITH_UNDERSCORES =
@@ -70,7 +70,7 @@ final class UpgradeToSchema3 {
         return withDefaults(upgraded, "op_defaults", operationDefaults);
     }
 
-    /// Puts the blocks before those of the section, because of equal scores the later one takes precedence. A
+    /// Puts the blocks before those of the section, because among blocks with equal scores the later one takes precedence. A
     /// section that exists but is empty stays empty, because Pacemaker's upgrade loses the blocks then.
     private static Element withDefaults(
             Element configuration, String section, List<Element> blocks) {
@@ -125,7 +125,7 @@ final class UpgradeToSchema3 {
         return upgraded;
     }
 
-    /// The defaults get the rule and the score of the cluster options among which they were.
+    /// Builds a block of defaults with the rule and the score of the cluster options that they came from.
     private static Element defaults(Element properties, List<Element> pairs) {
         var children = new ArrayList<Element>();
         properties.child("rule").ifPresent(children::add);
@@ -205,7 +205,7 @@ final class UpgradeToSchema3 {
         };
     }
 
-    /// @param required collects what a start or promotion requires, which is now a meta-attribute of the resource
+    /// @param required collects what a start or promotion requires, which becomes a meta-attribute of the resource
     private static Element operation(Element original, List<Element> required) {
         boolean isStart = Set.of("start", "promote").contains(original.attribute("name", ""));
         var settings = new ArrayList<Element>();

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Upgrades what was different before schema 4.0: `master` for promotable clones, several rules and a
-/// `lifetime` in one location, ping nodes, and agent classes that no longer exist. What the cluster's
-/// Pacemaker still runs is kept.
+/// Upgrades a CIB's configuration to schema 4.0. It converts `master` for promotable clones, several rules and a `lifetime` in
+/// one location, and ping nodes, and removes obsolete agent classes. Features that the cluster's Pacemaker still supports are
+/// kept.
 final class UpgradeToSchema4 {
     private static final Map<String, String> OPTIONS =
             Map.of(
@@ -162,7 +162,7 @@ final class UpgradeToSchema4 {
                 && REMOVED_CLASSES.contains(element.attribute("class", ""));
     }
 
-    /// Keeps the element name `master`, so that the reader can still tell how the clone was written.
+    /// Keeps the element name `master`, so that the reader still sees how the clone was written.
     private static Element promotable(Element master) {
         String block = master.id() + "-promotable";
         return master.adding(

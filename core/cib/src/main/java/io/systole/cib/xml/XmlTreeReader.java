@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Parses XML into a tree of elements.
 ///
-/// Refuses what an attacker could use: a document type, and with it entities, and what is beyond the [Limits]. Comments
-/// are kept on request. Processing instructions are dropped, and so is text next to child elements.
+/// Refuses what an attacker could use: a document type, and with it entities, and input beyond the [Limits]. Comments are kept
+/// on request. Processing instructions are dropped, and so is text next to child elements.
 public final class XmlTreeReader {
 
     /// The tree, or the one problem that ended the reading.
@@ -33,7 +33,7 @@ public final class XmlTreeReader {
 
         record Broken(Problem problem) implements Parsed {}
 
-        /// For a caller that has no use for the problem.
+        /// Returns the root element, or empty if the XML is broken.
         default Optional<Element> tree() {
             return this instanceof Tree(var root) ? Optional.of(root) : Optional.empty();
         }
@@ -73,7 +73,7 @@ public final class XmlTreeReader {
         return new Parser(fileName, false, limits).parse(new Source.Text(in));
     }
 
-    /// The root element with its attributes only. What follows its start tag is not read, and may be anything.
+    /// Reads only the root element with its attributes. What follows its start tag is not read, and may be anything.
     public static Optional<Element> head(InputStream in) {
         var parser = new Parser("", false, Limits.WIDEST);
         try {
@@ -187,7 +187,7 @@ public final class XmlTreeReader {
             }
         }
 
-        /// The line on which the event begins.
+        /// Returns the line on which the event begins.
         private static int line(XMLStreamReader in) {
             return Math.max(1, in.getLocation().getLineNumber());
         }

@@ -29,20 +29,22 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Simulates the drain, the loss and the return of each host, and finds what goes worse than it need.
+/// Simulates the drain, the loss and the return of each host, and finds the unexpected interruptions and their fixes. Used by
+/// `systole audit` and `systole doctor`.
 ///
-/// @param policy   the one in force
-/// @param trials   one for each policy, event and host; none if the cluster recovers nothing as it is
-/// @param findings under the policy in force, the worst first
-/// @param absent   hosts that were not tried, because they are not in service
-/// @param down     resources of which the trials show nothing, because they should run and do not
+/// @param policy   the policy in force
+/// @param trials   one impact for each policy, event and host; none if the cluster recovers nothing as it is
+/// @param findings the findings under the policy in force, the worst first
+/// @param absent   hosts that were not simulated, because they are not in service
+/// @param down     resources about which the simulations show nothing, because they should run and do not
 public record Audit(
         Policy policy,
         List<EventImpact> trials,
         List<AuditFinding> findings,
         List<NodeName> absent,
         List<String> down) {
-    /// Remedies are tried only for this many findings, the worst ones, because a trial takes as long as a decision of the scheduler.
+    /// Remedies are tried only for this many findings, the worst ones, because each simulation takes as long as a decision of
+    /// the scheduler.
     public static final int MOST_TRIED = 10;
 
     public Audit {
@@ -64,13 +66,13 @@ public record Audit(
         <T> List<T> all(Stage stage, List<Supplier<T>> work);
     }
 
-    /// First a task for each host, then one for each finding whose remedies are tried.
+    /// The stages of an audit: first a task for each host, then one for each finding whose remedies are tried.
     public enum Stage {
         HOSTS,
         REMEDIES
     }
 
-    /// Under the policy that the document names, else under Pacemaker's.
+    /// Audits the cluster under the policy that the CIB names, or else under Pacemaker's.
     ///
     /// @param present the real time
     public static Audit of(Cib cib, Instant present, Workers workers) {
@@ -108,11 +110,12 @@ public record Audit(
     private static List<EventImpact> trialsOf(
             NodeName host, EventSimulator events, Policy inForce) {
         return events.playAll(host, Policy.PACEMAKER).stream()
-                .flatMap(trial -> Stream.of(trial, continuityTrial(trial, events, inForce)))
+                .flatMap(impact -> Stream.of(impact, continuityTrial(impact, events, inForce)))
                 .toList();
     }
 
-    /// Where it is only for comparison, skips hosts for which nothing can improve: a large cluster has many hosts.
+    /// Simulates the same event under `continuity`. If that is only for comparison, skips the hosts for which nothing can
+    /// improve, because a large cluster has many hosts.
     private static EventImpact continuityTrial(
             EventImpact other, EventSimulator events, Policy inForce) {
         boolean mayDiffer =
@@ -128,27 +131,27 @@ public record Audit(
 
     public List<EventImpact> trials(HostScenario event, Policy of) {
         return trials.stream()
-                .filter(trial -> trial.event() == event && trial.policy() == of)
+                .filter(impact -> impact.event() == event && impact.policy() == of)
                 .toList();
     }
 
-    /// The surprises of a trial that a fix avoids. Only these are needless.
-    public List<Outage> avoidable(EventImpact trial) {
-        return trial.surprises().stream()
+    /// Returns the unexpected outages of an event that a fix avoids. Only these are needless.
+    public List<Outage> avoidable(EventImpact impact) {
+        return impact.surprises().stream()
                 .filter(outage ->
                         findings.stream()
                                 .anyMatch(it ->
                                         it.remedy().isPresent()
-                                                && it.event() == trial.event()
-                                                && it.hosts().contains(trial.host())
+                                                && it.event() == impact.event()
+                                                && it.hosts().contains(impact.host())
                                                 && it.resources().contains(outage.resource())))
                 .toList();
     }
 
-    /// What begins with the same resource or group becomes one finding.
+    /// The key that groups interruptions into one finding: they begin with the same resource or group.
     private record Origin(HostScenario event, String root, Effect effect) {}
 
-    /// What one trial does to one resource.
+    /// The effect of one simulated event on one resource.
     private record Harm(
             EventImpact trial,
             String resource,
@@ -157,21 +160,21 @@ public record Audit(
             List<String> rules,
             Goal goal) {}
 
-    /// The worst first.
+    /// Groups the impacts into findings, the worst first.
     private static List<Case> cases(Cib cib, List<EventImpact> trials) {
         var groups = new HashMap<String, String>();
         for (ResourceDefinition it : cib.resources().all().toList())
             if (it instanceof GroupDefinition group)
                 group.members().forEach(member -> groups.put(member.id(), group.id()));
         var harms = new LinkedHashMap<Origin, List<Harm>>();
-        for (EventImpact trial : trials) {
-            for (Outage it : trial.surprises()) {
+        for (EventImpact impact : trials) {
+            for (Outage it : impact.surprises()) {
                 String name = InstanceName.base(it.resource());
                 boolean isDown = it.to().isEmpty();
                 String root = InstanceName.base(it.root().resource());
                 var origin =
                         new Origin(
-                                trial.event(),
+                                impact.event(),
                                 groups.getOrDefault(root, root),
                                 isDown ? Effect.DOWN : Effect.RESTART);
                 Goal goal =
@@ -179,15 +182,15 @@ public record Audit(
                                 ? new Goal.Runs(name, 1)
                                 : new Goal.Spared(name, it.from());
                 harms.computeIfAbsent(origin, _ -> new ArrayList<>())
-                        .add(new Harm(trial, it.resource(), root, it.because(), it.rules(), goal));
+                        .add(new Harm(impact, it.resource(), root, it.because(), it.rules(), goal));
             }
-            for (EventImpact.Unpromoted it : trial.unpromoted())
+            for (EventImpact.Unpromoted it : impact.unpromoted())
                 harms.computeIfAbsent(
-                                new Origin(trial.event(), it.resource(), Effect.UNPROMOTED),
+                                new Origin(impact.event(), it.resource(), Effect.UNPROMOTED),
                                 _ -> new ArrayList<>())
                         .add(
                                 new Harm(
-                                        trial,
+                                        impact,
                                         it.resource(),
                                         it.resource(),
                                         it.because(),
@@ -195,7 +198,7 @@ public record Audit(
                                         new Goal.Promoted(it.resource())));
             // The instances of a clone stay only for the VMs that need them.
             var stays =
-                    trial.stays().stream()
+                    impact.stays().stream()
                             .sorted(
                                     Comparator.comparing(it ->
                                             !InstanceName.base(it.resource())
@@ -204,13 +207,13 @@ public record Audit(
             for (HeldResource it : stays) {
                 var origin =
                         new Origin(
-                                trial.event(),
+                                impact.event(),
                                 InstanceName.base(stays.getFirst().resource()),
                                 Effect.STAY);
                 harms.computeIfAbsent(origin, _ -> new ArrayList<>())
                         .add(
                                 new Harm(
-                                        trial,
+                                        impact,
                                         it.resource(),
                                         origin.root(),
                                         it.because(),
@@ -225,7 +228,7 @@ public record Audit(
                 .toList();
     }
 
-    /// A finding, and what the trial with the most of its resources does to them.
+    /// A finding, with the effects of the simulated event that hits most of its resources.
     private record Case(AuditFinding finding, List<Harm> worst) {
         static Case of(Origin origin, List<Harm> harms) {
             var byHost =
@@ -251,13 +254,13 @@ public record Audit(
                     worst);
         }
 
-        /// If nothing helps them all, what helps the last of them.
+        /// Adds a fix that helps all these resources, or else one that helps the last of them.
         AuditFinding advised(EventSimulator events) {
-            EventImpact trial = worst.getFirst().trial();
-            Schedule schedule = events.schedule(trial.host(), trial.event(), trial.policy());
-            var advisor = Advisor.of(events.present(trial.policy())).supposing(schedule);
+            EventImpact impact = worst.getFirst().trial();
+            Schedule schedule = events.schedule(impact.host(), impact.event(), impact.policy());
+            var advisor = Advisor.of(events.present(impact.policy())).supposing(schedule);
             var goals = worst.stream().map(Harm::goal).toList();
-            var given = Set.of(trial.host());
+            var given = Set.of(impact.host());
             Optional<Tried> tried =
                     advisor.fix(new Goal.All(goals), given)
                             .or(() ->
@@ -273,10 +276,10 @@ public record Audit(
                                         (int) goals.stream().filter(it -> it.isMet(plan)).count(),
                                         goals.size());
                             });
-            return finding.with(causes(schedule, trial.host()), tried);
+            return finding.with(causes(schedule, impact.host()), tried);
         }
 
-        /// Without the event itself, and without what only follows from it.
+        /// Summarizes the causes, without the event itself and its mere consequences.
         private String causes(Schedule schedule, NodeName host) {
             List<Cause> all = worst.getFirst().goal().causes(schedule.explanation());
             var left = withoutEvent(all, host);

@@ -6,16 +6,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Interruptions that begin with the same resource, on any host.
+/// A finding of an [Audit]: the interruptions that begin with the same resource, collected over all hosts.
 ///
 /// @param root      the resource with which they begin, without an instance number
 /// @param because   the causes, for the first of the resources
-/// @param cause     the same without the event itself
-/// @param rules      the constraints through which the others follow
+/// @param cause     the causes without the event itself
+/// @param rules     the constraints through which the others follow
 /// @param hosts     the hosts whose drain or loss causes them
 /// @param resources the resources that would be interrupted
 /// @param effect    what becomes of them
-/// @param remedy    what would avoid them
+/// @param remedy    the fix that would avoid them
 public record AuditFinding(
         HostScenario event,
         String root,
@@ -26,7 +26,7 @@ public record AuditFinding(
         List<String> resources,
         Effect effect,
         Optional<Tried> remedy) {
-    /// The mildest first.
+    /// What happens to the resources, the mildest first.
     public enum Effect {
         RESTART,
         /// They can't leave the host.
@@ -57,7 +57,7 @@ public record AuditFinding(
 
     /// A remedy, and its effect in a simulation.
     ///
-    /// @param avoided how many interruptions it avoids, in the trial with the most of them
+    /// @param avoided how many interruptions it avoids, in the simulated event with the most of them
     /// @param of      how many there are without it
     public record Tried(Fix fix, int avoided, int of) {}
 }

@@ -11,10 +11,11 @@ import io.systole.simulator.remedy.Goal;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What one event would interrupt under one policy.
+/// The simulated impact of the drain, loss or return of one host under one policy.
 ///
 /// @param outages     all interruptions, except for those that happen without the event too
-/// @param surprises   those that an administrator would not expect: on other hosts, of resources that can migrate live, or permanent ones
+/// @param surprises   the outages that an administrator would not expect: on other hosts, of resources that can migrate live,
+///                    or permanent ones
 /// @param stays       resources that would stay on a host that is drained
 /// @param unpromoted  promotable resources that would be left without a promoted instance
 public record EventImpact(
@@ -26,7 +27,7 @@ public record EventImpact(
         List<HeldResource> stays,
         List<Unpromoted> unpromoted) {
     public record Unpromoted(String resource, String because) {
-        /// A promotion may come only in a later transition.
+        /// Returns the resources that lose their promoted instance for good. A promotion may come only in a later transition.
         static List<Unpromoted> among(List<String> promoted, TransitionForecast forecast) {
             if (promoted.isEmpty()) return List.of();
             Explanation plan = forecast.first().explanation();

@@ -27,16 +27,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// Simulates events on one document, as `simulate` does.
+/// Simulates the drain, loss and return of hosts on one CIB for an [Audit], as `systole simulate` does.
 final class EventSimulator {
     private final Cib cib;
     private final Instant present;
 
-    /// What happens without an event. Resources that are interrupted even then don't count.
+    /// The plan without any event, by policy. Resources that are interrupted even then don't count.
     private final Map<Policy, Baseline> anyway = new HashMap<>();
 
     private record Baseline(Observation state, List<Outcome> outcomes, List<String> promoted) {
-        /// Those that the event on this host causes.
+        /// Returns the outages that the event on this host causes.
         List<Outage> additional(List<Outage> outages, NodeName host) {
             var known =
                     outcomes.stream()
@@ -63,7 +63,8 @@ final class EventSimulator {
         return Objects.requireNonNull(anyway.get(policy));
     }
 
-    /// In maintenance mode, without quorum or without a fence device, each trial would only show that again.
+    /// Whether the cluster can recover anything. It can't in maintenance mode, without quorum or without a fence device, and
+    /// each simulation would only show that again.
     boolean canRecover(Policy policy) {
         Observation state = anyway(policy).state();
         return !state.isInMaintenanceMode()
@@ -74,12 +75,12 @@ final class EventSimulator {
                 && (!state.isFencingEnabled() || state.configured().hasFenceDevice());
     }
 
-    /// The plan without an event.
+    /// Returns the plan without an event.
     Schedule present(Policy policy) {
         return Simulation.schedule(cib, List.of(), policy, present);
     }
 
-    /// What should run, and has no copy that runs both now and after the plan that is due.
+    /// Returns the resources that should run, but have no copy that runs both now and after the plan that is due.
     List<String> down(Policy policy) {
         Observation state = anyway(policy).state();
         var up =
@@ -95,7 +96,7 @@ final class EventSimulator {
                 .toList();
     }
 
-    /// The cluster nodes and remote nodes that are in service, or the others.
+    /// Returns the cluster nodes and remote nodes that are in service, or the others.
     List<NodeName> hosts(Policy policy, boolean inService) {
         return anyway(policy).state().status().nodes().stream()
                 .filter(node -> node.kind() != NodeStatus.Kind.GUEST)
@@ -118,7 +119,7 @@ final class EventSimulator {
                 present);
     }
 
-    /// Each event. The drain is planned only once.
+    /// Simulates each event for the host. The drain is planned only once.
     List<EventImpact> playAll(NodeName host, Policy policy) {
         EventImpact loss = play(host, HostScenario.LOST, policy);
         Schedule drain = schedule(host, HostScenario.DRAINED, policy);
@@ -176,7 +177,7 @@ final class EventSimulator {
                 host, event, plan.input().policy(), outages, surprises, stays, unpromoted);
     }
 
-    /// What is held there, and what is blocked or unmanaged.
+    /// Returns the resources that stay on the host, because they are held, blocked or unmanaged.
     private static List<HeldResource> remaining(
             Schedule schedule, ImpactReport impact, NodeName host) {
         var stays = new LinkedHashMap<String, HeldResource>();

@@ -3,13 +3,13 @@ package io.systole.simulator.audit;
 import io.systole.model.NodeName;
 import io.systole.simulator.Modification;
 
-/// What may happen to a host.
+/// An event that an [Audit] simulates for each host.
 public enum HostScenario {
-    /// It is emptied for maintenance.
+    /// The host is drained for maintenance.
     DRAINED,
-    /// It loses power.
+    /// The host loses power.
     LOST,
-    /// It is put back in service after it has been emptied.
+    /// The host is put back in service after a drain.
     RETURNED;
 
     Modification to(NodeName host) {

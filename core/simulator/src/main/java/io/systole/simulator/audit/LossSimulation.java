@@ -23,10 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What the scheduler makes of the loss of a host. `status`, `doctor`, `balance` and `audit` all ask this.
+/// The outages that the loss of a host would cause, according to the scheduler. `status`, `doctor`, `balance` and `audit` all
+/// use it.
 ///
-/// @param outages    what is interrupted, each with the node on which it runs in the end
-/// @param unpromoted what is left without a promoted instance
+/// @param outages    the interrupted resources, each with the node on which it runs in the end
+/// @param unpromoted the resources that are left without a promoted instance
 public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> unpromoted) {
 
     /// How far the interruptions are followed. Each further transition costs another plan.
@@ -35,15 +36,15 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
         UNTIL_AT_REST
     }
 
-    /// @param plan     the first one after the loss
+    /// @param plan     the first plan after the loss
     /// @param before   the state before the loss
     /// @param promoted the resources that would have a promoted instance without the loss
     public static LossSimulation of(
             NodeName host, Schedule plan, Observation before, List<String> promoted, Reach reach) {
         var forecast = new TransitionForecast(plan);
         Map<String, Outage> outages = firstOutages(host, plan, before);
-        // What the first transition leaves down may come up in a later one. And what uses an
-        // instance on another host is stopped only after that host has been fenced.
+        // A resource that the first transition leaves down may start in a later one. One that uses
+        // an instance on another host is stopped only after that host has been fenced.
         if (reach == Reach.UNTIL_AT_REST
                 && (outages.values().stream().anyMatch(it -> staysDown(it, host))
                         || !promoted.isEmpty()
@@ -52,7 +53,8 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
                 List.copyOf(outages.values()), EventImpact.Unpromoted.among(promoted, forecast));
     }
 
-    /// The impact of the first plan after hosts were lost, with all that ran on them. Each command counts these outages.
+    /// Returns the impact of the first plan after hosts were lost, including all resources that ran on them. Each command
+    /// counts these outages.
     public static ImpactReport impact(Schedule plan, Observation before) {
         ImpactReport impact = plan.impact();
         var all = new LinkedHashSet<>(impact.impacts());
@@ -79,8 +81,8 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
         return outages;
     }
 
-    /// What ran on the host, and no step interrupts. Without fencing the plan takes it for stopped, and may start it. With fencing it
-    /// is blocked or in doubt, and only a later plan can show that it runs.
+    /// Creates the outage of a resource that ran on the host, but that no step interrupts. Without fencing the plan takes it
+    /// for stopped, and may start it. With fencing it is blocked or in doubt, and only a later plan can show that it runs.
     private static Outage unplanned(Why why, NodeName host, boolean isFenced) {
         Outcome it = why.outcome();
         String because = Cause.inBrief(why.causes());
@@ -97,7 +99,8 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
                 Optional.empty());
     }
 
-    /// Instances of clones and the connection to a remote node are lost with their host anyway.
+    /// Whether a resource stays down. Instances of clones and the connection to a remote node are lost with their host anyway,
+    /// and don't count.
     private static boolean staysDown(Outage outage, NodeName host) {
         return outage.to().isEmpty()
                 && !isInstance(outage.resource())
@@ -116,8 +119,8 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
                 .collect(Collectors.toSet());
     }
 
-    /// Corrects where each resource ends, and adds those that stop later for good. Leaves instances as they are, because their
-    /// numbers change from plan to plan.
+    /// Follows the later transitions: corrects where each resource ends up, and adds those that stop later for good. Leaves
+    /// instances as they are, because their numbers change from plan to plan.
     private static void follow(
             NodeName host, TransitionForecast forecast, Map<String, Outage> outages) {
         var later = new HashMap<String, Outage>();
@@ -130,7 +133,7 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
             // In a simulation a remote node is back as soon as it has been fenced.
             if (host.isSame(end.id()) || end.nodes().contains(host)) continue;
             Optional<NodeName> node = end.nodes().stream().findFirst();
-            // It has not been recovered if the cluster may not act on it, or does not come to rest.
+            // It has not been recovered if the cluster may not act on it, or does not become idle.
             if (node.isPresent() && (!end.managed() || last.graph().hasWork())) continue;
             if (node.isEmpty() && later.containsKey(end.id()))
                 outages.putIfAbsent(end.id(), later.get(end.id()));
@@ -142,7 +145,7 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
         return !InstanceName.base(resource).equals(resource);
     }
 
-    /// The resources that give way to a higher priority, and what stops with them.
+    /// Returns the resources that give way to a higher priority, and those that stop with them.
     public List<String> displaced() {
         var roots =
                 outages.stream()
@@ -155,7 +158,7 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
                 .toList();
     }
 
-    /// The resources that do not run again.
+    /// Returns the resources that do not run again.
     public List<String> down() {
         return outages.stream().filter(it -> it.to().isEmpty()).map(Outage::resource).toList();
     }

@@ -12,12 +12,12 @@ import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.Simulation;
 import java.util.Optional;
 
-/// After a switchover an agent gives the new primary the score of the old one. No agent runs in a simulation, so without this
-/// the role would seem to move back as soon as the old primary returns.
+/// Swaps the promotion scores after a simulated switchover, as a real agent would: it gives the new primary the score of the
+/// old one. No agent runs in a simulation, so the role would otherwise seem to move back as soon as the old primary returns.
 final class Switchovers {
     private Switchovers() {}
 
-    /// The CIB after the plan, with the promotion scores of both ends of each switchover exchanged.
+    /// Returns the CIB after the plan, with the promotion scores of both ends of each switchover exchanged.
     static Cib after(Schedule schedule) {
         Cib after = Simulation.after(schedule);
         Element root = after.root();

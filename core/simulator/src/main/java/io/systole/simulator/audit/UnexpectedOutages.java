@@ -7,12 +7,12 @@ import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.util.Collection;
 import java.util.List;
 
-/// Separates the outages of an event that an administrator would not expect from those that belong to it.
+/// Selects the outages that an administrator would not expect from the drain, loss or return of a host.
 record UnexpectedOutages(NodeName host, HostScenario event, Explanation plan) {
     List<Outage> among(Collection<Outage> outages) {
         var candidates = outages.stream().filter(this::isSurprise).toList();
         if (candidates.isEmpty()) return candidates;
-        // What returns to a partner that it had to run without does as it was configured to.
+        // A resource that moves back to its colocation partner behaves as configured.
         var rejoining =
                 plan.constraintEffects().colocations().stream()
                         .filter(it ->

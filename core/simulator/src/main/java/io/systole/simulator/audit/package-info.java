@@ -1,4 +1,4 @@
-/// Simulates the drain and the loss of each host, and finds what would avoid the interruptions.
+/// Simulates the drain, the loss and the return of each host, and finds fixes that would avoid the interruptions.
 ///
 /// Every remedy has been tried in a simulation. Knows nothing of how findings are printed.
 @NullMarked

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// An answer, and what would change it.
+/// An explanation of the scheduler's decision, such as the answer to `systole why`, with the fix that would change it.
 ///
 /// @param outlook what happens when a maintenance ends, or what to do if a host does not return, as sentences
 public record AdvisedAnswer<T>(T answer, Optional<Fix> fix, Optional<String> outlook) {
@@ -12,7 +12,7 @@ public record AdvisedAnswer<T>(T answer, Optional<Fix> fix, Optional<String> out
         this(answer, fix, Optional.empty());
     }
 
-    /// The fix, then the outlook.
+    /// Returns the sentences of the fix, then the outlook.
     public List<String> sentences() {
         return Stream.concat(fix.map(Fix::advice).stream(), outlook.stream()).toList();
     }

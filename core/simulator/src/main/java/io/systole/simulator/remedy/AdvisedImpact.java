@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The impact of a plan, with what avoids its outages and what lets held resources go.
+/// The impact of a plan, with the fixes that avoid its outages or let held resources move.
 ///
-/// @param fixes by resource
+/// @param fixes the fixes by resource
 public record AdvisedImpact(ImpactReport report, Map<String, Fix> fixes) {
     public static AdvisedImpact of(ImpactReport report, Supplier<Advisor> advice) {
         var names =

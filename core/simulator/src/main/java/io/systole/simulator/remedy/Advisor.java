@@ -24,17 +24,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds what would change a plan. All advice to change the cluster comes from here, and has passed the [RemedyFilter].
+/// Finds fixes: changes of the cluster that would alter a plan, confirmed by simulation. All advice to change the cluster comes
+/// from here, and has passed the [RemedyFilter].
 ///
-/// A trial costs as much as a decision, so the larger the cluster, the fewer there are. For one thread.
+/// Each simulation costs as much as a decision of the scheduler, so a larger cluster gets fewer of them. Not thread-safe.
 public final class Advisor {
     private static final int MOST_PLANS = 40;
     private static final int FEWEST_PLANS = 4;
 
-    /// Plans times resources, for one goal.
+    /// The budget for one goal, as the number of plans times the number of resources.
     private static final int WORK = 4_000;
 
-    /// All goals together get the plans of this many.
+    /// All goals together may use the budget of this many goals.
     private static final int GOALS = 3;
 
     private final Schedule schedule;
@@ -46,10 +47,10 @@ public final class Advisor {
     private final Set<NodeName> occupied;
     private final Map<List<Object>, Optional<Fix>> known = new HashMap<>();
 
-    private Advisor(RemedySimulator trials, RemedyFilter gate) {
-        this.trials = trials;
-        this.gate = gate;
-        this.schedule = trials.original();
+    private Advisor(RemedySimulator simulator, RemedyFilter filter) {
+        this.trials = simulator;
+        this.gate = filter;
+        this.schedule = simulator.original();
         this.plan = schedule.explanation();
         this.configured = new ConfiguredIds(schedule);
         var outcomes = plan.outcomes();
@@ -59,27 +60,27 @@ public final class Advisor {
     }
 
     public static Advisor of(Schedule schedule) {
-        var trials = new RemedySimulator(schedule);
-        return new Advisor(trials, new RemedyFilter(trials, trials));
+        var simulator = new RemedySimulator(schedule);
+        return new Advisor(simulator, new RemedyFilter(simulator, simulator));
     }
 
     public Schedule schedule() {
         return schedule;
     }
 
-    /// For a plan after an event that has not happened, such as a drain. A fix is applied to the cluster as it is, so it has to pass
-    /// the gate there as well.
+    /// Returns an advisor for the plan after a what-if event, such as a drain. A fix is applied to the cluster as it is, so it
+    /// has to pass the filter there as well.
     public Advisor supposing(Schedule other) {
-        var supposed = new RemedySimulator(other);
-        return new Advisor(supposed, new RemedyFilter(trials, supposed));
+        var whatIf = new RemedySimulator(other);
+        return new Advisor(whatIf, new RemedyFilter(trials, whatIf));
     }
 
-    /// With all other hosts in service.
+    /// Returns an advisor for the drain of this host, with all other hosts in service.
     public Advisor supposingDrain(NodeName host) {
         return supposing(trials.drains().plan(schedule.input(), host));
     }
 
-    /// What happens to a resource and its parts, why, and what would fix it if something is wrong.
+    /// Explains what happens to a resource and its parts, why, and what would fix it if something is wrong.
     public List<AdvisedAnswer<Why>> why(String resource) {
         return plan.why(resource).stream().map(this::advised).toList();
     }
@@ -89,7 +90,7 @@ public final class Advisor {
                 why, goal(why).flatMap(this::fix), outlook(why).or(() -> withoutOtherHost(why)));
     }
 
-    /// Empty if there is no such resource or node.
+    /// Explains why a resource does not run on a node, with a fix. Empty if there is no such resource or node.
     public Optional<AdvisedAnswer<WhyNot>> whyNot(String resource, NodeName node) {
         return plan.whyNot(resource, node)
                 .map(it ->
@@ -100,18 +101,19 @@ public final class Advisor {
                                         : fixFor(resource, node)));
     }
 
-    /// What brings the resource to the node; if more than a preference is in the way, what removes that.
+    /// Returns a fix that brings the resource to the node. If more than a preference is in the way, the fix removes that
+    /// obstacle.
     public Optional<Fix> fixFor(String resource, NodeName node) {
         var allowed = new Goal.MayRunOn(resource, node);
         var there = new Goal.RunsOn(resource, node);
         if (allowed.isMet(plan)) return fix(there);
         Optional<Fix> fix = fix(allowed);
-        // One step often does both.
+        // One fix often reaches both goals.
         return fix.flatMap(
                 it -> trials.reaches(there, it.remedies()) ? gate.pass(there, it.remedies()) : fix);
     }
 
-    /// What avoids the outage of a resource, or lets it go if it is held.
+    /// Returns a fix that avoids the outage of a resource, or lets it move if it is held.
     public Optional<Fix> fix(String resource) {
         if (left() <= 0) return Optional.empty();
         return plan.why(resource).stream()
@@ -120,7 +122,7 @@ public final class Advisor {
                 .flatMap(goal -> fix(goal, occupied));
     }
 
-    /// The held resources, with what lets them go.
+    /// Returns the held resources, each with the fix that lets it move.
     public static List<AdvisedAnswer<HeldResource>> stays(Schedule schedule) {
         if (schedule.stays().isEmpty()) return List.of();
         var advisor = of(schedule);
@@ -140,7 +142,8 @@ public final class Advisor {
         return kinds.size() > 1 ? String.join(" ", kinds) : held.kind();
     }
 
-    /// To end a drain that is under way is advised only for what it would leave stopped, if nothing else helps.
+    /// Returns a fix that reaches the goal. Ending a drain in progress is advised only for resources that it would leave
+    /// stopped, and only if nothing else helps.
     public Optional<Fix> fix(Goal goal) {
         if (goal.isToSpare() || goal instanceof Goal.Leaves) return fix(goal, occupied);
         var draining =
@@ -151,7 +154,7 @@ public final class Advisor {
         return fix(goal, draining).or(() -> fix(goal, Set.of()));
     }
 
-    /// @param given nodes whose drain or loss is the premise of the question: to undo that is no answer
+    /// @param given nodes whose drain or loss is the premise of the query, so that no fix may undo it
     public Optional<Fix> fix(Goal goal, Set<NodeName> given) {
         if (goal.isMet(plan)) return Optional.empty();
         return known.computeIfAbsent(
@@ -166,7 +169,7 @@ public final class Advisor {
                                 .run());
     }
 
-    /// Puts a change through the gate that a check proposes for its own reasons.
+    /// Simulates a change that the caller proposes, such as a diagnostic, and returns it as a fix if it passes the filter.
     public Optional<Fix> check(Function<Remedies, Stream<Remedy>> proposal) {
         return check(Goal.none(), proposal);
     }
@@ -175,7 +178,8 @@ public final class Advisor {
         return gate.pass(goal, proposal.apply(new Remedies(configured)).toList());
     }
 
-    /// What a change would bring about, whether or not it may be advised: `n1 is fenced, erp starts on n2`. Empty if nothing.
+    /// Describes the effects of a change, whether or not it may be advised: `n1 is fenced, erp starts on n2`. Empty if it has
+    /// none.
     public Optional<String> preview(Function<Remedies, Stream<Remedy>> proposal) {
         return preview(proposal.apply(new Remedies(configured)).toList(), _ -> true);
     }
@@ -192,7 +196,7 @@ public final class Advisor {
         return Optional.of(String.join(", ", parts)).filter(it -> !it.isEmpty());
     }
 
-    /// For a resource that runs in maintenance.
+    /// Describes what happens to a resource that runs in maintenance when the maintenance ends.
     private Optional<String> outlook(Why why) {
         Outcome own = why.outcome();
         var ends =
@@ -222,7 +226,8 @@ public final class Advisor {
         return GOALS * budget - trials.plans();
     }
 
-    /// What somebody who asks about this outcome would like instead; empty if there is no problem, or the harm is done.
+    /// Derives the goal that an operator who asks about this outcome would have. Empty if there is no problem, or the harm is
+    /// done.
     public Optional<Goal> goal(Why why) {
         Outcome it = why.outcome();
         String name = it.name();

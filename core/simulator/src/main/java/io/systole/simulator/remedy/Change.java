@@ -9,9 +9,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a remedy changes in a copy of the cluster. [ChangeApplier] applies it.
+/// The effect of a [Remedy] on a simulated copy of the cluster, mostly an edit of the CIB. [ChangeApplier] applies it.
 public sealed interface Change {
-    /// The configured constraint that it deletes or changes.
+    /// Returns the id of the configured constraint that this change deletes or modifies.
     default Optional<String> constraint() {
         return switch (this) {
             case WithoutConstraint it -> Optional.of(it.id());
@@ -42,7 +42,7 @@ public sealed interface Change {
 
     record Parameter(String resource, String name, String value) implements Change {}
 
-    /// @param id of the operation, which is made if there is none
+    /// @param id the id of the operation, which is created if there is none
     record Timeout(String resource, Task task, String id, String timeout) implements Change {}
 
     record WithoutOption(String name) implements Change {}
@@ -60,21 +60,21 @@ public sealed interface Change {
     /// A colocation gets `with-rsc-role=Promoted`.
     record PromotedRole(String id) implements Change {}
 
-    /// Replaces a constraint with the same id.
+    /// Adds a location constraint, or replaces the one with the same id.
     record Location(String id, String resource, NodeName node, Score score, Role role)
             implements Change {}
 
     /// A preference that is removed again when the resource has arrived.
     record Move(String resource, NodeName node, boolean isLive) implements Change {}
 
-    /// Forgets failures. What has failed last is taken to be stopped.
+    /// Clears failures. A resource whose last operation has failed is assumed to be stopped.
     record CleanUp(String resource, List<NodeName> nodes) implements Change {}
 
     record Attribute(NodeName node, String name, String value) implements Change {}
 
     record Capacity(NodeName node, String name, long amount) implements Change {}
 
-    /// Stands for values that only the administrator knows.
+    /// Gives the nodes unlimited capacity, in place of values that only the administrator knows.
     record AmpleCapacity(List<NodeName> nodes, List<String> names) implements Change {}
 
     record FenceDevice() implements Change {
@@ -83,7 +83,9 @@ public sealed interface Change {
 
     record Events(List<Modification> events) implements Change {}
 
+    /// Advances the time of the simulation.
     record Later(Instant time) implements Change {}
 
+    /// Switches to the policy `continuity`.
     record Continuity() implements Change {}
 }

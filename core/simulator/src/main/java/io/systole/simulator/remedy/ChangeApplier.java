@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// Applies a [Change] to a document, as its commands would.
+/// Applies the [Change] of a remedy to a copy of the CIB, as the remedy's commands would.
 final class ChangeApplier {
     private ChangeApplier() {}
 
@@ -132,7 +132,7 @@ final class ChangeApplier {
         };
     }
 
-    /// A pin has the same id, and stays.
+    /// Adds the constraint of a move. An existing pin has the same id, and is kept.
     private static Element moved(Element root, Change.Move move) {
         Score score = Score.parse(RequestedLocation.MOVE_SCORE).orElseThrow();
         Element rule =
@@ -159,7 +159,8 @@ final class ChangeApplier {
                 .with("role", it.role().toString());
     }
 
-    /// A transient value would hide the permanent one, and only configured nodes have permanent ones.
+    /// Sets both the permanent and the transient attribute. A transient value would hide the permanent one, and only configured
+    /// nodes have permanent ones.
     private static Element attribute(Element root, NodeName node, String name, String value) {
         UnaryOperator<Element> set = it -> pair(it, "instance_attributes", name, value);
         return state(
@@ -214,7 +215,8 @@ final class ChangeApplier {
         return isOf(name, "fail-count-" + resource) || isOf(name, "last-failure-" + resource);
     }
 
-    /// Then the guest is taken to be there, and the probe after the clean-up finds it.
+    /// Whether the last operation is a failed migration. The guest is then assumed to be on this node, where the probe after
+    /// the clean-up finds it.
     private static boolean hasFailedMigration(Element history) {
         return latest(history)
                 .filter(it -> it.task().isMigration() && !it.isPending() && !it.succeeded())

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What the document says of the names in a reason. Commands take only configured names, and not each takes all of them.
+/// Looks up the resources, constraints and nodes of a reason in the CIB, so that remedies can name them in commands. Commands
+/// accept only configured ids, and not every command accepts all of them.
 final class ConfiguredIds {
     private final Cib cib;
     private final ConfiguredResources effective;
@@ -37,7 +38,7 @@ final class ConfiguredIds {
         return cib.resources();
     }
 
-    /// Whether Systole's commands start and manage it by this name.
+    /// Whether Systole's commands start and manage the resource by this name.
     boolean isOperable(String name) {
         return resources()
                 .top(name)
@@ -47,7 +48,7 @@ final class ConfiguredIds {
                 .isPresent();
     }
 
-    /// Whatever `no-quorum-policy` says.
+    /// Whether SBD resets a host that has no quorum, whatever `no-quorum-policy` says.
     boolean resetsWithoutQuorum() {
         return Sbd.of(cib.root()) == Sbd.WATCHDOG_ONLY;
     }
@@ -70,7 +71,7 @@ final class ConfiguredIds {
         return section("constraints").filter(it -> it.id().equals(id)).findFirst();
     }
 
-    /// The members of an ordering's sets that wait for another one.
+    /// Returns the members of an ordering's sets that wait for another one.
     List<String> laterInSets(Element order) {
         var sets = order.children("resource_set").toList();
         if (sets.isEmpty()) return List.of();
@@ -83,7 +84,7 @@ final class ConfiguredIds {
                 .toList();
     }
 
-    /// The ids of the constraints that moves, bans and pins of the resource have left.
+    /// Returns the ids of the constraints that moves, bans and pins of the resource have left.
     List<String> requests(String resource) {
         var ids = new ArrayList<String>();
         for (var constraint : cib.configuration().constraints())
@@ -95,7 +96,7 @@ final class ConfiguredIds {
         return ids;
     }
 
-    /// Cluster nodes and remote nodes.
+    /// Returns the cluster nodes and remote nodes.
     List<NodeName> hosts() {
         return Stream.concat(clusterNodes().stream(), RemoteNodes.in(cib.root()).stream()).toList();
     }
@@ -107,7 +108,7 @@ final class ConfiguredIds {
                 .toList();
     }
 
-    /// A permanent attribute.
+    /// Returns the value of a permanent node attribute.
     Optional<String> attribute(NodeName node, String name) {
         return value(node(node), "instance_attributes", name);
     }

@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What the simulation of a fix has shown.
+/// The effects of a [Fix] on the resources, as found by simulating it.
 ///
-/// @param result       what then happens to the resources that were asked about
-/// @param besides      what else happens that would not have happened
-/// @param interrupted  what is stopped or demoted because of the fix itself
-/// @param later        what is so only when the event that the question supposes comes
-/// @param untriedHosts of how many hosts the drain was not simulated, because the cluster is too large
+/// @param result       the outcomes of the resources that were asked about
+/// @param besides      the other changes that happen only with the fix
+/// @param interrupted  the resources that are stopped or demoted because of the fix itself
+/// @param later        those that are stopped or demoted only when the what-if event occurs
+/// @param untriedHosts the number of hosts whose drain was not simulated, because the cluster is too large
 public record Consequences(
         List<Outcome> result,
         List<Outcome> besides,
@@ -22,7 +22,7 @@ public record Consequences(
     private static final int MOST_CLAUSES = 4;
     private static final int MOST_NAMES = 12;
 
-    /// `this interrupts db and web`
+    /// Returns a clause such as `this interrupts db and web`.
     public Optional<String> interruptions() {
         var stopped = interrupted.stream().filter(Consequences::staysDown).toList();
         var restarted = interrupted.stream().filter(it -> !staysDown(it)).toList();
@@ -33,7 +33,7 @@ public record Consequences(
         return Optional.of(String.join("; ", parts)).filter(it -> !it.isEmpty());
     }
 
-    /// Of a clone, other instances keep running.
+    /// Whether the resource stays stopped. A clone instance doesn't count, because other instances keep running.
     private static boolean staysDown(Outcome it) {
         return it.after().isEmpty() && it.resource().equals(it.name());
     }
@@ -42,7 +42,7 @@ public record Consequences(
         return NameList.and(outcomes.stream().map(Outcome::name).distinct().toList(), MOST_NAMES);
     }
 
-    /// `erp starts on n2; also wiki migrates live from n2 to n1`
+    /// Describes the effects: `erp starts on n2; also wiki migrates live from n2 to n1`.
     public String effect() {
         var changed = result.stream().filter(it -> it.change().isPresent()).toList();
         var parts = new ArrayList<String>();
@@ -52,7 +52,7 @@ public record Consequences(
         return String.join("; ", parts);
     }
 
-    /// What was left out of the simulation, as a clause.
+    /// Returns a clause that says which drains were not simulated.
     public Optional<String> untried() {
         return switch (untriedHosts) {
             case 0 -> Optional.empty();

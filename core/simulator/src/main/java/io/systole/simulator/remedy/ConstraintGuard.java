@@ -10,23 +10,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The part of [RemedyFilter] that keeps what the administrator and the programs have asked for.
+/// Rejects remedies that would break a colocation, lift another ban, or override the scores that programs such as agents have
+/// set. This part of [RemedyFilter] compares the effects of the constraints with and without the remedies.
 record ConstraintGuard(
         ConfiguredIds configured, ConstraintEffects original, List<Remedy> remedies) {
-    boolean objects(ConstraintEffects trial) {
-        return breaksColocation(trial) || liftsOtherBan(trial) || overridesProgram(trial);
+    boolean objects(ConstraintEffects simulated) {
+        return breaksColocation(simulated) || liftsOtherBan(simulated) || overridesProgram(simulated);
     }
 
-    private boolean liftsOtherBan(ConstraintEffects trial) {
+    private boolean liftsOtherBan(ConstraintEffects simulated) {
         Set<List<Object>> kept =
-                trial.locations().stream().map(ConstraintGuard::key).collect(Collectors.toSet());
+                simulated.locations().stream().map(ConstraintGuard::key).collect(Collectors.toSet());
         return original.locations().stream()
                 .anyMatch(it -> !kept.contains(key(it)) && !mayLift(it));
     }
 
-    private boolean overridesProgram(ConstraintEffects trial) {
-        return !original.forcedPromotions().containsAll(trial.forcedPromotions())
-                || (!isRepair() && losesProgramScore(trial));
+    private boolean overridesProgram(ConstraintEffects simulated) {
+        return !original.forcedPromotions().containsAll(simulated.forcedPromotions())
+                || (!isRepair() && losesProgramScore(simulated));
     }
 
     /// A repair or a wait lets the programs change their own attributes.
@@ -35,9 +36,9 @@ record ConstraintGuard(
     }
 
     /// An optional colocation must stay met if it was. A mandatory one may be relaxed only if it keeps resources apart.
-    private boolean breaksColocation(ConstraintEffects trial) {
+    private boolean breaksColocation(ConstraintEffects simulated) {
         var states = new HashMap<List<Object>, ConstraintEffects.State>();
-        for (var it : trial.colocations()) states.put(key(it), it.after());
+        for (var it : simulated.colocations()) states.put(key(it), it.after());
         return original.colocations().stream()
                 .filter(it ->
                         it.after() == ConstraintEffects.State.MET
@@ -67,8 +68,8 @@ record ConstraintGuard(
     }
 
     /// Whether a resource ends up on a node that the programs rate lower.
-    private boolean losesProgramScore(ConstraintEffects trial) {
-        Map<String, Score> after = programScores(trial);
+    private boolean losesProgramScore(ConstraintEffects simulated) {
+        Map<String, Score> after = programScores(simulated);
         return programScores(original).entrySet().stream()
                 .anyMatch(it ->
                         after.getOrDefault(it.getKey(), Score.ZERO).compareTo(it.getValue()) < 0);

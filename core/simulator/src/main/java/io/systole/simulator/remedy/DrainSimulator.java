@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds out whether a remedy makes a later drain worse. Each host is drained alone, with the others in service.
 final class DrainSimulator {
-    /// Hosts times resources up to which each host is tried.
+    /// The budget for simulated drains, as the number of hosts times the number of resources.
     private static final int MOST_TRIED = 2_000;
 
-    /// @param remaining what can't leave the host
-    /// @param down      what ran before the drain, and does not run after it
+    /// @param remaining the resources that can't leave the host
+    /// @param down      the resources that ran before the drain, and do not run after it
     private record Drain(Set<String> remaining, Set<String> down) {
         boolean isClean() {
             return remaining.isEmpty() && down.isEmpty();
@@ -56,10 +56,10 @@ final class DrainSimulator {
         return Math.max(0, hosts.size() - mostHosts);
     }
 
-    /// What runs only thanks to the remedy does not count.
+    /// Whether the remedy makes the drain of some host worse. Resources that run only thanks to the remedy do not count.
     ///
     /// @param likely  the hosts to begin with
-    /// @param mayHold the remedy says that a resource shall stay where the drain would leave it stopped
+    /// @param mayHold whether the remedy is meant to keep a resource where the drain would leave it stopped
     boolean worsens(Schedule tried, List<NodeName> likely, boolean mayHold) {
         Schedule changed = new TransitionForecast(tried).last();
         return Stream.concat(likely.stream().filter(hosts::contains), hosts.stream())
@@ -110,7 +110,7 @@ final class DrainSimulator {
         return new Drain(active(plan, host::equals), down);
     }
 
-    /// After the plan.
+    /// Returns the resources that run on matching nodes after the plan.
     private static Set<String> active(Schedule plan, Predicate<NodeName> where) {
         return plan.explanation().outcomes().stream()
                 .filter(it -> it.after().stream().anyMatch(where))

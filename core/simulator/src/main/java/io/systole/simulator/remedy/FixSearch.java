@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Finds the mildest single step that reaches one goal and passes the gate.
+/// Searches the proposed remedies for the least harmful step that reaches one [Goal] and passes the [RemedyFilter]. A step is
+/// one remedy, or the same change for several resources.
 final class FixSearch {
     /// Of remedies that differ only in their node or value, this many are tried.
     private static final int MOST_ALIKE = 4;
@@ -26,22 +27,22 @@ final class FixSearch {
     private final int budget;
     private final int lastPlan;
 
-    /// @param budget how many plans may be made, besides those of the gate
+    /// @param budget how many plans may be made, besides those of the filter
     FixSearch(
-            RemedySimulator trials,
-            RemedyFilter gate,
+            RemedySimulator simulator,
+            RemedyFilter filter,
             Goal goal,
             Function<Schedule, RemedyFinder> finder,
             int budget) {
-        this.trials = trials;
-        this.gate = gate;
+        this.trials = simulator;
+        this.gate = filter;
         this.goal = goal;
         this.finder = finder;
         this.budget = budget;
-        this.lastPlan = trials.plans() + budget;
+        this.lastPlan = simulator.plans() + budget;
     }
 
-    /// Among equally mild ones, that which leaves the fewest resources interrupted.
+    /// Returns the mildest fix. Among equally mild ones, it picks the one that leaves the fewest resources interrupted.
     Optional<Fix> run() {
         Fix best = null;
         for (List<Remedy> step : steps()) {
@@ -65,12 +66,13 @@ final class FixSearch {
                 .count();
     }
 
-    /// A setting or a relaxed constraint that interrupts nothing is milder than a repair or a move that does.
+    /// Ranks a step by its harm. A setting or a relaxed constraint that interrupts nothing is milder than a repair or a move
+    /// that does.
     private static Remedy.Harm tier(List<Remedy> step) {
         return Collections.max(List.of(step.getFirst().harm(), Remedy.Harm.RELAXATION));
     }
 
-    /// The mildest first.
+    /// Returns the candidate steps, the mildest first.
     private List<List<Remedy>> steps() {
         var steps = new LinkedHashMap<Object, List<Remedy>>();
         var alike = new HashMap<Object, Integer>();
@@ -101,7 +103,7 @@ final class FixSearch {
         return all;
     }
 
-    /// Empty if the goal takes more than the same change of further resources.
+    /// Extends the step to further resources until it reaches the goal. Empty if the goal needs a different change, too.
     private Optional<List<Remedy>> extended(List<Remedy> step, int extensions) {
         if (trials.reaches(goal, step)) return Optional.of(step);
         if (extensions == 0 || trials.plans() >= lastPlan) return Optional.empty();
@@ -113,7 +115,7 @@ final class FixSearch {
         return more.size() > step.size() ? extended(more, extensions - 1) : Optional.empty();
     }
 
-    /// Skipped only where it would cost more than the whole search.
+    /// Drops the remedies that the goal does not need, unless that would cost more than the whole search.
     private List<Remedy> withoutSpare(List<Remedy> step) {
         if (step.size() == 1 || step.size() > budget) return step;
         for (Remedy spare : step.reversed()) {

@@ -10,11 +10,12 @@ import io.systole.scheduler.explain.WhyNot;
 import java.util.List;
 import java.util.Optional;
 
-/// What a remedy has to bring about. Instances of a clone may swap their numbers from plan to plan, so goals go by plain names.
+/// A condition on a plan that a fix must achieve, such as that a resource runs or leaves a node. Goals name resources without
+/// instance numbers, because the instances of a clone may swap their numbers from plan to plan.
 public sealed interface Goal {
-    /// @param copies how many instances at least
+    /// @param copies the minimum number of running instances
     record Runs(String resource, int copies) implements Goal {
-        /// Anonymous instances on the same node are one and the same.
+        /// Counts the healthy instances. Anonymous instances on the same node count once.
         static int count(List<Outcome> outcomes) {
             return (int)
                     outcomes.stream()
@@ -25,35 +26,35 @@ public sealed interface Goal {
         }
     }
 
-    /// It runs without having to wait for a fencing.
+    /// The resource runs without having to wait for a fencing.
     record RunsUnfenced(String resource) implements Goal {}
 
     record RunsOn(String resource, NodeName node) implements Goal {}
 
-    /// Nothing but finite preferences keeps it from that node, so that a move would work.
+    /// Nothing but finite preferences keeps the resource from that node, so that a move would work.
     record MayRunOn(String resource, NodeName node) implements Goal {}
 
     record Promoted(String resource) implements Goal {}
 
-    /// What runs on that node now is neither stopped nor demoted.
+    /// The resource's instances on that node are neither stopped nor demoted.
     record Spared(String resource, NodeName node) implements Goal {}
 
-    /// It is gone from that node, and runs on another unless its `on-drain` is `stop`.
+    /// The resource is gone from that node, and runs on another unless its `on-drain` is `stop`.
     record Leaves(String resource, NodeName node) implements Goal {}
 
-    /// It runs well, no preference of it is left unmet, and it is not held for lack of a declared capacity.
+    /// The resource is healthy, all its preferences are met, and it is not held for lack of a declared capacity.
     record AsPreferred(String resource) implements Goal {}
 
     record Stopped(String resource) implements Goal {}
 
     record All(List<Goal> goals) implements Goal {}
 
-    /// For a change that is advised for its own sake.
+    /// Returns a goal that is always met, for a change that is advised for its own sake.
     static Goal none() {
         return new All(List.of());
     }
 
-    /// How advice begins.
+    /// Returns the words with which advice begins, such as `To run it`.
     default String purpose() {
         return switch (this) {
             case Runs _, RunsUnfenced _ -> "To run it";
@@ -67,11 +68,13 @@ public sealed interface Goal {
         };
     }
 
+    /// Whether the goal is to avoid an interruption.
     default boolean isToSpare() {
         return this instanceof Spared
                 || (this instanceof All(var goals) && goals.stream().anyMatch(Goal::isToSpare));
     }
 
+    /// Whether the plan achieves the goal.
     default boolean isMet(Explanation plan) {
         var outcomes = outcomes(plan);
         return switch (this) {
@@ -129,7 +132,7 @@ public sealed interface Goal {
         };
     }
 
-    /// The outcomes that it is about.
+    /// Returns the outcomes of the resources that the goal concerns.
     default List<Outcome> outcomes(Explanation plan) {
         return switch (this) {
             case Runs it -> plan.outcomes(it.resource());
@@ -148,7 +151,7 @@ public sealed interface Goal {
         };
     }
 
-    /// What stands in its way.
+    /// Returns the causes that keep the plan from achieving the goal.
     default List<Cause> causes(Explanation plan) {
         if (this instanceof RunsOn(var name, var node))
             return plan.whyNot(name, node).map(WhyNot::obstacles).orElse(List.of());

@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.stream.Stream;
 
-/// Proposes what brings a resource to a node, keeps it there, or makes room for it.
+/// Proposes the remedies that bring a resource to a node, keep it there, or make room for it. Used by [RemedyFinder].
 final class PlacementRemedies {
     private static final int MOST_ALIKE = 2;
 
@@ -31,7 +31,7 @@ final class PlacementRemedies {
         this.goal = goal;
     }
 
-    /// What lets a node win against one with that score.
+    /// Proposes remedies that let the node win against one with the score `other`.
     Stream<Remedy> prefer(String resource, NodeName node, Score other) {
         var now = plan.outcomes(resource).stream().flatMap(it -> it.before().stream()).toList();
         if (now.contains(node))
@@ -54,7 +54,8 @@ final class PlacementRemedies {
                 resource, node, remedies.move(resource, node, canMigrate(resource)));
     }
 
-    /// A trial can't tell whether a migration would fail again. Until one has succeeded, the cause may also apply to other targets.
+    /// Adds a condition to the moves after a failed migration, because a simulation can't show whether it would fail again.
+    /// Until a migration has succeeded, the cause may also apply to other targets.
     private Stream<Remedy> unlessItFailsAgain(
             String resource, NodeName node, Stream<Remedy> moves) {
         return plan.observation().primitives().stream()
@@ -75,7 +76,7 @@ final class PlacementRemedies {
                 .orElse(moves);
     }
 
-    /// Waiting is no remedy when the attempts are used up.
+    /// Proposes to wait for the next migration attempt, or a move that is not live if the attempts are used up.
     Stream<Remedy> afterFailure(Reason.MigrationFailed failed) {
         boolean isHopeless =
                 plan.observation().primitives().stream()
@@ -105,7 +106,8 @@ final class PlacementRemedies {
                 .map(NodeRating::node);
     }
 
-    /// The smallest VMs that free enough go to the hosts with the most room; or the node gets more.
+    /// Proposes to move the smallest VMs that free enough capacity to the hosts with the most room, or to raise the node's
+    /// capacity.
     Stream<Remedy> room(NodeName node, Reason.Shortage lack) {
         long missing = (long) lack.needed() - lack.free();
         var used = new HashMap<NodeName, Long>();

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Each kind of remedy, with its words and its commands. A stream is empty where no command would take the name. Outside
-/// this package they are proposals for [Advisor#check].
+/// Creates each kind of [Remedy], with its description and its commands. A method returns an empty stream if no command would
+/// accept the name. Other packages use it to propose changes to [Advisor#check].
 public final class Remedies {
     private final ConfiguredIds configured;
 
@@ -38,7 +38,7 @@ public final class Remedies {
         return Stream.of(new Remedy(action, harm, "", commands, change));
     }
 
-    /// What no command does.
+    /// Creates a remedy that has no command, and must be carried out by hand.
     static Stream<Remedy> byHand(String action, Harm harm, Change change) {
         return of(action, harm, Commands.NONE, change);
     }
@@ -93,7 +93,7 @@ public final class Remedies {
                 new Change.Parameter(device, name, value));
     }
 
-    /// @param id of the operation
+    /// @param id the id of the operation
     public Stream<Remedy> timeout(String resource, Task task, String id, Duration limit) {
         String timeout = limit.toSeconds() + "s";
         String xml =
@@ -170,7 +170,7 @@ public final class Remedies {
                                 new Change.WithoutConstraint(id)));
     }
 
-    /// An ordering with a score can't have a kind as well.
+    /// Makes an ordering optional, unless it has a score: an ordering with a score can't have a kind as well.
     Stream<Remedy> optional(String id, Harm harm) {
         return configured
                 .constraint(id)
@@ -196,7 +196,7 @@ public final class Remedies {
                                 new Change.PromotedRole(id)));
     }
 
-    /// Only for a constraint whose own score is infinite.
+    /// Gives a constraint a finite score, if its own score is infinite.
     Stream<Remedy> finite(String id, int points) {
         Score score = Score.of(points);
         return configured
@@ -221,7 +221,8 @@ public final class Remedies {
                 .formatted(constraint.name(), XmlText.escaped(constraint.id()), more);
     }
 
-    /// The tools' `clear` removes all pins and bans of a resource, so it is offered only if there is no other.
+    /// Removes one pin or ban. The tools' `clear` removes all pins and bans of a resource, so it is offered only if there is no
+    /// other.
     Stream<Remedy> unpin(String resource, RequestedLocation request) {
         if (!configured.requests(resource).equals(List.of(request.id())))
             return delete(request.id(), Harm.NONE);
@@ -244,7 +245,7 @@ public final class Remedies {
                 new Change.WithoutConstraint(request.id()));
     }
 
-    /// All pins and bans of the resource.
+    /// Removes all pins and bans of the resource.
     public Stream<Remedy> unpin(String resource) {
         return deleteAll(
                 "unpin " + resource,
@@ -296,7 +297,8 @@ public final class Remedies {
                 .stream();
     }
 
-    /// pcs takes locations only for a whole clone, not for what is cloned.
+    /// Adds a location for the outermost resource, because pcs accepts locations only for a whole clone, not for what is
+    /// cloned.
     Stream<Remedy> location(String resource, NodeName node, Score score, Role role) {
         return configured.resources().top(resource).map(ResourceDefinition::id).stream()
                 .flatMap(top -> {
@@ -347,7 +349,7 @@ public final class Remedies {
                 new Change.CleanUp(resource, List.of(node)));
     }
 
-    /// The command covers all nodes.
+    /// Cleans up after failures on several nodes, with a command that covers all nodes.
     Stream<Remedy> cleanUp(String resource, List<NodeName> nodes, String first) {
         return of(
                 "%s, then clean up %s".formatted(first, resource),
@@ -361,7 +363,7 @@ public final class Remedies {
                 new Change.CleanUp(resource, nodes));
     }
 
-    /// On all nodes.
+    /// Cleans up the resource on all nodes.
     public Stream<Remedy> cleanUp(String resource) {
         var commands = new Commands("systole cleanup {0}", "", "", "").with(resource);
         return of(
@@ -454,7 +456,7 @@ public final class Remedies {
                 new Change.Events(events));
     }
 
-    /// For a host that has left the cluster in maintenance, with its resources running.
+    /// Restarts Pacemaker on a host that has left the cluster in maintenance, with its resources running.
     static Stream<Remedy> rejoin(NodeName host) {
         return byHand(
                 "start Pacemaker on " + host,
@@ -496,7 +498,8 @@ public final class Remedies {
                         new Change.AmpleCapacity(hosts, names));
     }
 
-    /// An attribute belongs to the program that writes it, so there is no command to overwrite it.
+    /// Proposes to repair the fault that a node attribute reports. The attribute belongs to the program that writes it, so no
+    /// command overwrites it.
     static Stream<Remedy> repairBehind(Reason.Attribute attribute, String value) {
         var change = new Change.Attribute(attribute.node(), attribute.name(), value);
         String repair =

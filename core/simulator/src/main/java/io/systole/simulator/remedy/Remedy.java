@@ -4,26 +4,27 @@ import io.systole.model.Commands;
 import io.systole.model.NameList;
 import java.util.List;
 
-/// One thing that a person may do, and what it changes in the document.
+/// A change that an operator could make to alter a decision of the scheduler: its description, its commands, and its effect on
+/// the CIB. It becomes a [Fix] once a simulation has confirmed it.
 ///
 /// @param action in the imperative: `set interleave=true on storage`
-/// @param condition when it is a good idea; empty if always
+/// @param condition when the remedy is advisable; empty if it always is
 public record Remedy(String action, Harm harm, String condition, Commands commands, Change change) {
-    /// The mildest first.
+    /// How drastic a remedy is, the mildest first.
     public enum Harm {
-        /// Ends a passing state, or repairs something.
+        /// Ends a temporary state, or repairs something.
         NONE,
         /// Changes a setting permanently.
         SETTING,
         /// Makes a constraint optional, or its score finite.
         RELAXATION,
-        /// Changes the scheduling policy of the whole cluster, or keeps a host from being emptied.
+        /// Changes the scheduling policy of the whole cluster, or keeps a host from being drained.
         POLICY,
         /// Gives up something that somebody has configured on purpose, or needs new hardware.
         CONCESSION,
         /// May cost data.
         RISK,
-        /// Unties resources. It is advised only if nothing else helps.
+        /// Removes or weakens a dependency between resources. It is advised only if nothing else helps.
         LAST_RESORT
     }
 
@@ -35,7 +36,7 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
         return new Remedy(action, other, condition, commands, change);
     }
 
-    /// Whether its very purpose is that a resource does not leave.
+    /// Whether the remedy's purpose is to keep a resource on its node during a drain.
     boolean holds() {
         return change instanceof Change.Meta it
                 && it.name().equals("on-drain")
@@ -60,8 +61,8 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
                 : isRepair() && change instanceof Change.Events;
     }
 
-    /// Equal for remedies that count as one step: the same setting for several resources, several orderings made optional, or the
-    /// capacities of one host.
+    /// Returns a key that is equal for remedies that count as one step: the same setting for several resources, several
+    /// orderings made optional, or the capacities of one host.
     Object step() {
         return switch (change) {
             case Change.Meta it -> List.of(it.name(), it.value(), harm);
@@ -71,12 +72,12 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
         };
     }
 
-    /// A step has one remedy for each subject.
+    /// Returns a key for the target of the change. A step has one remedy for each subject.
     Object subject() {
         return change instanceof Change.Capacity it ? it.name() : change;
     }
 
-    /// The same change of several resources or orderings is named once.
+    /// Describes a step. The same change of several resources or orderings is named once.
     static String action(List<Remedy> step) {
         Remedy first = step.getFirst();
         var changes = step.stream().map(Remedy::change).toList();

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Decides whether a step may be advised, by comparing the plan that it leads to with the plan without it. It sees results, not
-/// kinds of remedies. [FixSearch] adds that no part of the step is spare, and that it is the mildest.
+/// Decides whether a step of one or more remedies may be advised as a [Fix], by comparing the plans with and without it. It
+/// judges results, not kinds of remedies. [FixSearch] also ensures that no part of the step is redundant, and that it is the
+/// mildest.
 final class RemedyFilter {
-    /// The only kind of [Fix].
+    /// The only implementation of [Fix].
     static final class Passed implements Fix {
         private final Goal goal;
         private final List<Remedy> remedies;
@@ -42,7 +43,7 @@ final class RemedyFilter {
     private final RemedySimulator supposed;
 
     /// @param present  the cluster to which the advice is applied
-    /// @param supposed the one that the question is about, such as that with a host lost; often the same
+    /// @param supposed the cluster that the query is about, such as one with a host lost; often the same
     RemedyFilter(RemedySimulator present, RemedySimulator supposed) {
         this.present = present;
         this.supposed = supposed;
@@ -84,12 +85,13 @@ final class RemedyFilter {
                 .objects(cluster.of(step).schedule().explanation().constraintEffects());
     }
 
-    /// A repair by hand, such as the return of the quorum, only lets the cluster do what is due.
+    /// Whether the step causes a fencing. That is allowed for a repair by hand, such as the return of the quorum, which only
+    /// lets the cluster do what is due.
     private static boolean fences(RemedySimulator cluster, List<Remedy> step) {
         return !step.stream().allMatch(Remedy::isRepair) && !cluster.fenced(step).isEmpty();
     }
 
-    /// Where the resources run that the step concerns.
+    /// Returns the hosts that run the resources which the step concerns.
     private List<NodeName> hostsOf(List<Outcome> result, List<Remedy> step) {
         Explanation plan = present.of(step).schedule().explanation();
         var changed =

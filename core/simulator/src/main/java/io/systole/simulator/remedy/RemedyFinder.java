@@ -23,14 +23,15 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Proposes remedies for causes. It may propose what does not help, for each one is tried.
+/// Proposes remedies for the reasons behind a decision of the scheduler. It may propose useless ones, because each is simulated
+/// before it is advised.
 final class RemedyFinder {
     private static final int MOST_VALUES = 3;
 
-    /// Outweighs the usual stickiness, so that two resources separate again when they can.
+    /// A score that outweighs the usual stickiness, so that two resources separate again when they can.
     private static final int PREFER_APART = -5000;
 
-    /// Is outweighed by the usual stickiness.
+    /// A score that the usual stickiness outweighs.
     private static final int MILD_PREFERENCE = 50;
 
     private final ConfiguredIds configured;
@@ -41,7 +42,7 @@ final class RemedyFinder {
     private final Goal goal;
     private final Set<NodeName> given;
 
-    /// @param given nodes whose drain or loss is the premise of the question: to undo that is no answer
+    /// @param given nodes whose drain or loss is the premise of the query, so that no remedy may undo it
     RemedyFinder(ConfiguredIds configured, Schedule schedule, Goal goal, Set<NodeName> given) {
         this.configured = configured;
         this.remedies = new Remedies(configured);
@@ -64,8 +65,8 @@ final class RemedyFinder {
                 .toList();
     }
 
-    /// For a resource that keeps a host from being emptied because no other host can run it. If only room is lacking, more room is
-    /// the milder way.
+    /// Proposes `on-drain=stop` for a resource that blocks a drain because no other host can run it. If only room is lacking,
+    /// more room is the milder way.
     private Stream<Remedy> stopInsteadOfStaying(Reason reason) {
         Stream<String> confined =
                 switch (reason) {
@@ -86,7 +87,7 @@ final class RemedyFinder {
                                 remedies.meta(name, "on-drain", "stop", harm)));
     }
 
-    /// For a resource that a drain stops because no other host may run it.
+    /// Proposes `on-drain=stay` for a resource that a drain stops because no other host may run it.
     private Stream<Remedy> stayInsteadOfStopping() {
         return goal.outcomes(plan).stream()
                 .filter(it ->
@@ -138,7 +139,7 @@ final class RemedyFinder {
                                             Harm.CONCESSION));
             case Reason.Follows it -> ofOrder(it);
             case Reason.WaitsInVain it ->
-                    it.bond().stream().flatMap(bond -> separate(bond, it.resource(), it.partner()));
+                    it.bond().stream().flatMap(link -> separate(link, it.resource(), it.partner()));
             case Reason.NotInterleaved it ->
                     remedies.meta(it.resource(), "interleave", "true", Harm.NONE);
             case Reason.DefinitionChanged(var name) ->
@@ -313,7 +314,8 @@ final class RemedyFinder {
         };
     }
 
-    /// Only the agent can tell that its node is healthy again, and it can't while it is banned from there.
+    /// Allows a health agent on unhealthy nodes. Only the agent can report that its node is healthy again, and it can't while
+    /// it is banned from there.
     private Stream<Remedy> healthAgent(Reason.Banned ban) {
         return configured.resources().top(ban.resource()).stream()
                 .filter(it -> ban.by().isHealth() && configured.reportsHealth(it.id()))
@@ -381,7 +383,7 @@ final class RemedyFinder {
                         .orElseGet(() -> Remedies.resourceDefault(name, it)));
     }
 
-    /// Somebody has disabled that other resource on purpose.
+    /// Rates the change of a setting. Enabling another resource is a concession, because somebody has disabled it on purpose.
     private Harm harmOf(Reason.Setting setting, String owner) {
         return setting.name().equals("target-role")
                         && Collections.disjoint(plan.outcomes(owner), goal.outcomes(plan))
@@ -389,7 +391,7 @@ final class RemedyFinder {
                 : Harm.NONE;
     }
 
-    /// What a command or DRBD has made has a remedy of its own.
+    /// Proposes to weaken or delete a location constraint. One that a command or DRBD has created has a remedy of its own.
     private Stream<Remedy> delete(ScorePart part, Cause cause) {
         boolean hasOwn =
                 cause.because().stream()
@@ -415,27 +417,27 @@ final class RemedyFinder {
                 .flatMap(it -> delete(it, cause));
     }
 
-    private Stream<Remedy> separate(ResourceLink bond, String resource, String partner) {
+    private Stream<Remedy> separate(ResourceLink link, String resource, String partner) {
         boolean keepsApart =
                 configured
-                        .constraint(bond.id())
+                        .constraint(link.id())
                         .filter(it ->
                                 it.is("rsc_colocation")
                                         && it.attribute("score", "").startsWith("-"))
                         .isPresent();
         return keepsApart
-                ? sharing(bond)
+                ? sharing(link)
                 : provided(
                         "only if %s does not need %s".formatted(resource, partner),
                         Stream.concat(
-                                remedies.optional(bond.id(), Harm.RISK),
-                                remedies.delete(bond.id(), Harm.LAST_RESORT)));
+                                remedies.optional(link.id(), Harm.RISK),
+                                remedies.delete(link.id(), Harm.LAST_RESORT)));
     }
 
-    private Stream<Remedy> sharing(ResourceLink bond) {
+    private Stream<Remedy> sharing(ResourceLink link) {
         return provided(
                 "if the two may share a host when there is no other",
-                remedies.finite(bond.id(), PREFER_APART));
+                remedies.finite(link.id(), PREFER_APART));
     }
 
     private Stream<Remedy> ofOrder(Reason.Follows follows) {

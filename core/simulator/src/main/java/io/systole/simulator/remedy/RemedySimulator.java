@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Plans copies of one document with remedies applied, each combination once.
+/// Runs the scheduler on copies of one CIB with remedies applied, and caches the plan for each combination.
 final class RemedySimulator {
-    /// From this many resources on, the results of probes are most of a document, and are left out.
+    /// From this many resources on, the results of probes are most of a CIB, and are left out.
     private static final int LARGE = 200;
 
     private final Schedule original;
@@ -39,7 +39,7 @@ final class RemedySimulator {
     private int plans;
 
     /// @param lasts whether each move that was asked for happens as asked, and is not undone afterwards
-    /// @param earlier what a transition before that of the schedule does
+    /// @param earlier the changes of the transition that precedes the schedule, if any
     record Attempt(Schedule schedule, boolean lasts, List<Outcome> earlier) {}
 
     RemedySimulator(Schedule original) {
@@ -49,7 +49,7 @@ final class RemedySimulator {
         this.isLarge = outcomes.size() >= LARGE;
     }
 
-    /// The plan without any remedy.
+    /// Returns the plan without any remedy.
     Schedule original() {
         return original;
     }
@@ -64,12 +64,12 @@ final class RemedySimulator {
         return effects;
     }
 
-    /// How many plans have been made.
+    /// Returns how many plans have been made.
     int plans() {
         return plans;
     }
 
-    /// The cluster after these changes.
+    /// Returns the scheduler's input after these changes.
     static Schedule.Input changed(Schedule.Input input, List<Change> changes) {
         Element root = input.cib().root();
         Instant now = input.now();
@@ -98,7 +98,7 @@ final class RemedySimulator {
         return attempt.lasts() && goal.isMet(attempt.schedule().explanation());
     }
 
-    /// What happens only with the remedies.
+    /// Returns the outcomes that occur only with the remedies.
     List<Outcome> changes(List<Remedy> remedies) {
         var anyway =
                 outcomes.stream().map(RemedySimulator::comparableParts).collect(Collectors.toSet());
@@ -123,7 +123,7 @@ final class RemedySimulator {
         return outcomes.stream().filter(which).map(Outcome::name).collect(Collectors.toSet());
     }
 
-    /// What would have kept running without the remedies.
+    /// Returns the interrupted resources that would have kept running without the remedies.
     List<Outcome> interrupted(List<Remedy> remedies) {
         var anyway =
                 outcomes.stream()
@@ -136,7 +136,7 @@ final class RemedySimulator {
                 .toList();
     }
 
-    /// The hosts that are fenced only with the remedies.
+    /// Returns the hosts that are fenced only with the remedies.
     List<NodeName> fenced(List<Remedy> remedies) {
         var anyway = fenced(original);
         return fenced(of(remedies).schedule()).stream().filter(it -> !anyway.contains(it)).toList();
@@ -171,7 +171,7 @@ final class RemedySimulator {
                 schedule, moves.stream().allMatch(move -> arrives(move, next)), List.of());
     }
 
-    /// What is held may go in the next transition, when this one has prepared its target.
+    /// Plans the next transition too if this one prepares the target of a held resource, which may then move.
     private Attempt continued(Schedule schedule) {
         var changes =
                 schedule.explanation().outcomes().stream()

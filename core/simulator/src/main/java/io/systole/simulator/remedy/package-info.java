@@ -1,5 +1,6 @@
-/// Finds what would change a decision. Remedies come from the causes; each is applied to a copy of the document and planned, and
-/// only one is advised: the mildest that reaches the goal and passes `RemedyFilter`. `Advisor` is the way in.
+/// Finds fixes that would change a decision of the scheduler. Remedies are derived from the decision's reasons; each is applied
+/// to a copy of the CIB and planned. Only one is advised: the mildest that reaches the goal and passes `RemedyFilter`.
+/// `Advisor` is the entry point.
 @NullMarked
 package io.systole.simulator.remedy;
 

@@ -12,14 +12,14 @@ public final class DotText {
     private DotText() {}
 
     /// @param everything also draws steps that are not needed or not managed
-    public static String write(GraphDiagram picture, boolean everything) {
-        return write(picture, everything, false);
+    public static String write(GraphDiagram diagram, boolean everything) {
+        return write(diagram, everything, false);
     }
 
-    /// @param numbered adds step ids to the names, to tell equal names apart
-    public static String write(GraphDiagram picture, boolean everything, boolean numbered) {
+    /// @param numbered adds step ids to the names, to distinguish equal names
+    public static String write(GraphDiagram diagram, boolean everything, boolean numbered) {
         var out = new StringBuilder(1024).append(" digraph \"g\" {\n");
-        for (Box box : picture.boxes()) {
+        for (Box box : diagram.boxes()) {
             if (!box.shown() && !everything) continue;
             out.append(name(box.name(), box.id(), numbered))
                     .append(" [ style=")
@@ -30,7 +30,7 @@ public final class DotText {
                     .append(font(box))
                     .append("\"]\n");
         }
-        for (Arrow arrow : picture.arrows()) {
+        for (Arrow arrow : diagram.arrows()) {
             if (!arrow.shown() && !everything) continue;
             out.append(name(arrow.from(), arrow.fromId(), numbered))
                     .append(" -> ")

@@ -7,7 +7,7 @@ import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionGraph.Synapse;
 import java.util.Map;
 
-/// Writes the transition graph as Pacemaker's controller reads it.
+/// Writes the transition graph as the XML that Pacemaker's controller reads.
 ///
 /// Two spaces for each level, one tag a line, attributes in a fixed order, no XML declaration.
 public final class GraphXml {
