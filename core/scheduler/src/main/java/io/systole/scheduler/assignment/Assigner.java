@@ -14,7 +14,7 @@ import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
 
-/// Assigns all resources to nodes.
+/// Assigns all resources to nodes, given their initial scores. This is the entry point of the placement stage.
 ///
 /// Held resources come first. Connections to remote nodes follow, because they decide what those nodes can do; then all
 /// other top-level resources in their order.

@@ -35,7 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The assignment while it is being made: resources are placed, taken away again, and placed again.
+/// The mutable state of the placement stage, which becomes the [Assignment]. Resources may be placed, taken off their node, and
+/// placed again.
 ///
 /// All arrays are by resource index.
 final class AssignmentBuilder implements PromotionBuilder {
@@ -180,7 +181,7 @@ final class AssignmentBuilder implements PromotionBuilder {
                         loads.connectionPlaced(remote, Optional.of(hold.node()), Role.STARTED));
     }
 
-    /// The resource will certainly be placed on this node later, so nothing else may take its capacity.
+    /// Reserves capacity for a resource that will certainly be placed on this node later.
     void reserve(Primitive resource, Node node) {
         if (!isUnassigned(resource)) return;
         reservations[resource.index()] = node;
@@ -309,7 +310,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         for (Resource child : children(resource)) noteScores(stage, child);
     }
 
-    /// Includes everything below the resource.
+    /// Bans the resource and all its descendants from all nodes.
     void banFromAllNodes(Resource resource, Cause cause, String detail) {
         for (Resource child : resource.children()) banFromAllNodes(child, cause, detail);
         for (Node node : inventory.nodes()) scores(resource).ban(node, cause, detail);
@@ -319,7 +320,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         place(resource, node, scores(resource).of(node));
     }
 
-    /// Ignores the scores, because the resource has to stay on this node.
+    /// Places the resource regardless of its scores, because it has to stay on this node.
     void leaveOn(Node node, Primitive resource) {
         place(resource, node, loads.of(node).recordScore());
     }

@@ -21,9 +21,10 @@ import io.systole.scheduler.situation.Situation;
 import java.util.BitSet;
 import java.util.Optional;
 
-/// What the assigners share, and the one entry point for placing a resource.
+/// Holds the state that the assigners of primitives, groups, clones and bundles share, and dispatches a resource to the right
+/// one.
 ///
-/// To place one resource may need another to be placed first, so the assigners call back here.
+/// Placing one resource may require that another is placed first, so the assigners call back here.
 final class AssignmentContext {
     final Inventory inventory;
     final Situation situation;
@@ -70,7 +71,7 @@ final class AssignmentContext {
 
     /// Places a resource and everything below it.
     ///
-    /// @param wanted taken if its score is as high as the best
+    /// @param wanted a node that is taken if its score is as high as the best
     /// @return the resource's node; a collective may have none although its parts have
     Optional<Node> assign(Resource resource, Optional<Node> wanted, AssignmentMode mode) {
         return switch (resource) {
@@ -81,7 +82,7 @@ final class AssignmentContext {
         };
     }
 
-    /// Use a new one for each sorting, because it caches scores.
+    /// Returns a new comparator. Use one for each sorting, because it caches scores.
     InstanceOrder instanceOrder() {
         return new InstanceOrder(this);
     }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.assignment;
 
-/// Whether a placement counts or is only tried.
+/// Says whether the placement of a resource is final, or an attempt that may be undone.
 enum AssignmentMode {
     FINAL,
     /// Doesn't change the resource's next role.

@@ -43,7 +43,7 @@ final class InstanceAssigner {
         }
     }
 
-    /// Held instances already have their node. An instance counts as held if any part of it is.
+    /// Counts the held instances, which already have their node. An instance counts as held if any part of it is.
     private int countHeld(Resource parent, List<Resource> instances) {
         int held = 0;
         for (Resource instance : instances) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The condition, the free capacity and the number of resources of each node while resources are being placed.
+/// Tracks the condition, the free capacity and the number of resources of each node while resources are being placed.
 final class NodeLoads implements NodeOrder.Load {
     private final Inventory inventory;
     private final List<NodeCondition> conditions;

@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Keeps a resource on its node if a move would stop a healthy service, and only a preference speaks for it: a standing
-/// location of whatever score, or an emptier node.
+/// Keeps a resource on its node if a move would stop a healthy service and only a preference calls for it: an emptier node, or a
+/// [plain location][Location#isStanding] of any score. Applies under `continuity`, unless `on-preference=relocate` is set.
 ///
-/// It changes no score, and only chooses among the nodes that are open. So all that forbids a node works as ever.
+/// No score is changed, and only open nodes are chosen, so every ban keeps its effect.
 final class PreferenceOnlyMoves {
     private final AssignmentContext context;
     private final AssignmentBuilder builder;
@@ -38,7 +38,7 @@ final class PreferenceOnlyMoves {
         this.applies = context.inventory.policy().has(Behavior.IGNORE_MERE_PREFERENCES);
     }
 
-    /// The node to take, where the scores alone would give `best`.
+    /// Returns the node to take, given that the scores alone would choose `best`.
     Node choose(Primitive primitive, Node best) {
         var activity = situation.of(primitive);
         if (!applies
@@ -46,34 +46,34 @@ final class PreferenceOnlyMoves {
                 || activity.failed()
                 || !isSingle(primitive)
                 || mayRelocate(primitive)) return best;
-        Set<Primitive> party = party(primitive);
+        Set<Primitive> together = party(primitive);
         NodeScores scores = builder.scores(primitive);
-        // Until its probes are back, it is taken to be where its dependents are.
+        // Until its probes are back, the resource is assumed to be where its dependents are.
         Node home =
-                party.stream()
+                together.stream()
                         .flatMap(it -> situation.currentNode(it).stream())
                         .findFirst()
                         .orElse(best);
         if (home == best || !mayRunOn(primitive, home) || !builder.isOpen(home, scores))
             return best;
         var spared =
-                party.stream()
+                together.stream()
                         .filter(it -> isToSpare(it, home))
                         .findFirst()
-                        .or(() -> drivenAway(party, best));
+                        .or(() -> drivenAway(together, best));
         if (spared.isEmpty()) return best;
-        Predicate<Node> isCalledTo =
-                node -> isForced(party, home, node) || pull(scores, node) > pull(scores, home);
-        if (isCalledTo.test(best)) return best;
+        Predicate<Node> mustMoveTo =
+                node -> isForced(together, home, node) || pull(scores, node) > pull(scores, home);
+        if (mustMoveTo.test(best)) return best;
         for (Node node : builder.order().sorted(scores, Optional.of(home)))
             if (builder.isOpen(node, scores)
                     && scores.of(node).compareTo(scores.of(home)) > 0
-                    && isCalledTo.test(node)) return node;
-        note(party, home, new SkippedMove(primitive, best, spared.get()));
+                    && mustMoveTo.test(node)) return node;
+        note(together, home, new SkippedMove(primitive, best, spared.get()));
         return home;
     }
 
-    /// Whether the promoted instance keeps its role against one with more points, for a service that runs with it.
+    /// Whether the promoted instance keeps its role against a rival with a higher score, to spare a service that runs with it.
     boolean keepsRole(Resource promoted, Resource rival) {
         Node home = builder.location(promoted).orElseThrow();
         Node target = builder.location(rival).orElseThrow();
@@ -83,44 +83,45 @@ final class PreferenceOnlyMoves {
                 || !promoted.primitives().stream().allMatch(it -> mayRunOn(it, home))) return false;
         if (context.partners.thisWith(promoted).stream()
                 .anyMatch(it -> it.dependentRole() == Role.PROMOTED)) return false;
-        var party = new LinkedHashSet<Primitive>();
+        var together = new LinkedHashSet<Primitive>();
         for (Colocation colocation : context.constraints.withThis(promoted.top()))
             if (colocation.primaryRole() == Role.PROMOTED && colocation.score().isInfinity())
-                party.addAll(party(colocation.dependent()));
-        party.removeIf(it -> builder.node(it).filter(node -> node != home).isPresent());
-        var spared = party.stream().filter(it -> isToSpare(it, home)).findFirst();
-        party.addAll(promoted.primitives());
+                together.addAll(party(colocation.dependent()));
+        together.removeIf(it -> builder.node(it).filter(node -> node != home).isPresent());
+        var spared = together.stream().filter(it -> isToSpare(it, home)).findFirst();
+        together.addAll(promoted.primitives());
         if (spared.isEmpty()
                 || context.inventory.nodes().stream()
-                        .anyMatch(node -> builder.isUsable(node) && isForced(party, home, node)))
+                        .anyMatch(node -> builder.isUsable(node) && isForced(together, home, node)))
             return false;
-        note(party, home, new SkippedMove(spared.get(), target, spared.get()));
+        note(together, home, new SkippedMove(spared.get(), target, spared.get()));
         return true;
     }
 
-    private void note(Set<Primitive> party, Node home, SkippedMove move) {
-        for (Primitive member : party) if (mayRunOn(member, home)) builder.note(member, move);
+    private void note(Set<Primitive> together, Node home, SkippedMove move) {
+        for (Primitive member : together) if (mayRunOn(member, home)) builder.note(member, move);
     }
 
-    /// The resource, and all that must follow it.
+    /// Returns the resource and all that must follow it by mandatory colocations.
     private Set<Primitive> party(Resource leader) {
-        var party = new LinkedHashSet<Primitive>();
+        var together = new LinkedHashSet<Primitive>();
         var open = new ArrayDeque<>(leader.primitives());
         while (!open.isEmpty()) {
             Primitive next = open.poll();
-            if (!party.add(next)) continue;
+            if (!together.add(next)) continue;
             for (Resource owner : next.lineage())
                 for (Colocation colocation : context.constraints.withThis(owner))
                     if (colocation.score().isInfinity())
                         open.addAll(colocation.dependent().primitives());
         }
-        return party;
+        return together;
     }
 
-    /// A service that would have to leave the node if the party came: it must not run beside them, or they would take its room.
-    private Optional<Primitive> drivenAway(Set<Primitive> party, Node node) {
+    /// Returns a service that would have to leave the node if these resources came: it must not run with them, or they would take
+    /// its room.
+    private Optional<Primitive> drivenAway(Set<Primitive> together, Node node) {
         var rival =
-                party.stream()
+                together.stream()
                         .flatMap(it -> it.lineage().stream())
                         .flatMap(it -> context.constraints.withThis(it).stream())
                         .filter(it -> it.score().isMinusInfinity())
@@ -131,7 +132,7 @@ final class PreferenceOnlyMoves {
                 || context.inventory.options().placement() == PlacementStrategy.DEFAULT)
             return rival;
         Utilization free = builder.free(node);
-        for (Primitive member : party) free = free.minus(builder.need(member));
+        for (Primitive member : together) free = free.minus(builder.need(member));
         Optional<Primitive> service = Optional.empty();
         boolean allFit = true;
         for (Primitive resident : situation.runningOn(node)) {
@@ -148,27 +149,28 @@ final class PreferenceOnlyMoves {
         return isToSpare(service, node) && builder.isOpen(node, builder.scores(service));
     }
 
-    /// Whether a request, or the state of the nodes, speaks for the target.
-    private boolean isForced(Set<Primitive> party, Node home, Node target) {
-        var wishes =
-                party.stream()
+    /// Whether the locations that come from requests, time, health or node attributes favour the target.
+    private boolean isForced(Set<Primitive> together, Node home, Node target) {
+        var nodeScores =
+                together.stream()
                         .flatMap(it -> it.lineage().stream())
                         .distinct()
                         .flatMap(it -> context.constraints.locations(it).stream())
                         .filter(it -> !it.isStanding())
                         .flatMap(it -> it.wishes().stream())
                         .toList();
-        return points(wishes, target) > points(wishes, home);
+        return points(nodeScores, target) > points(nodeScores, home);
     }
 
-    private static long points(List<Location.Wish> wishes, Node node) {
-        return wishes.stream()
+    private static long points(List<Location.Wish> nodeScores, Node node) {
+        return nodeScores.stream()
                 .filter(it -> it.node() == node)
                 .mapToLong(it -> it.score().points())
                 .sum();
     }
 
-    /// What its primaries and its failures say for a node. An address may follow a database by a finite score.
+    /// Returns the part of a node's score that comes from primaries, holds and failures. An address may follow a database by a
+    /// finite score.
     private static long pull(NodeScores scores, Node node) {
         return scores.contributions(node).stream()
                 .filter(it ->
@@ -189,7 +191,7 @@ final class PreferenceOnlyMoves {
                 && mayRunOn(service, node);
     }
 
-    /// It runs well there, or the node is yet to be asked, as after a clean-up.
+    /// Whether the resource runs on the node without failure, or has yet to be probed there, as after a clean-up.
     private boolean mayRunOn(Primitive primitive, Node node) {
         var activity = situation.of(primitive);
         return !activity.failed()

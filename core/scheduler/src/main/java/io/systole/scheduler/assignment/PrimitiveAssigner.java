@@ -208,7 +208,8 @@ final class PrimitiveAssigner {
                 && (builder.isUsable(node) || node.isGuest());
     }
 
-    /// A host that can't run the resource, or a VM that must run with it, comes last. What is there already stays.
+    /// Avoids hosts that have reported that they can't run the resource, or a VM that must run with it, as long as there is
+    /// another. A resource that already runs there stays.
     private Node preferFit(Primitive primitive, Node best) {
         if (!context.hasUnfitHosts || !primitive.isUnique()) return best;
         var activity = context.situation.of(primitive);

@@ -38,7 +38,7 @@ final class Rebalancing {
                 && !drawsServiceAlong(resource, from);
     }
 
-    /// Whether something that runs there would have to leave, which would change the balance again.
+    /// Whether a resource on the node would have to leave for this one, which would change the balance again.
     private boolean displaces(Primitive resource, Node node) {
         return resource.lineage().stream()
                 .flatMap(it -> constraints.withThis(it).stream())
@@ -47,7 +47,7 @@ final class Rebalancing {
                 .anyMatch(it -> situation.of(it).active().contains(node));
     }
 
-    /// Whether a resource beside it would follow by stop and start.
+    /// Whether a colocated resource on the node would follow this one by stop and start.
     private boolean drawsServiceAlong(Primitive resource, Node node) {
         return resource.lineage().stream()
                 .flatMap(it -> constraints.withThis(it).stream())

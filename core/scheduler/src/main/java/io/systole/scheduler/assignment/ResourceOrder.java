@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The order in which top-level resources are placed if nodes have limited capacity: by priority, then by the score of
-/// the current node, then by the scores of the best nodes.
+/// Sorts the top-level resources for placement if nodes have limited capacity: by priority, then by the score of the current
+/// node, then by the scores of the best nodes.
 final class ResourceOrder {
     private final AssignmentContext context;
     private final List<Node> bestNodes;

@@ -23,9 +23,9 @@ import java.util.function.Function;
 public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
     public static final CapacityFilter NO_LIMIT = new CapacityFilter(List.of(), Optional.empty());
 
-    /// The capacity that the unassigned resources of a set need. They must run together.
+    /// Returns the capacity that the unassigned resources of a set need, which must run together.
     ///
-    /// @param needs what a primitive needs
+    /// @param needs returns the utilization of a primitive
     public static Utilization need(
             List<Resource> together,
             Function<Primitive, Utilization> needs,
@@ -33,8 +33,8 @@ public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
         return CapacityNeed.of(together, placements, needs);
     }
 
-    /// @param need of the resource
-    /// @param needOfAll of the resource and all that must run on its node
+    /// @param need the utilization of the resource
+    /// @param needOfAll the utilization of the resource and of all that must run on its node
     /// @param policy decides which of several equally capable nodes is recommended
     public static CapacityFilter of(
             Primitive resource,

@@ -11,7 +11,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 
-/// How much capacity a set of resources that must run together still needs on a node.
+/// Calculates how much capacity a set of resources that must run together still needs on a node.
 final class CapacityNeed {
     private final BitSet together = new BitSet();
     private final Placements placements;

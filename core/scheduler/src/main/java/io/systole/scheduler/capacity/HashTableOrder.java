@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The order in which Pacemaker's scheduler goes through the nodes of a resource.
+/// Reproduces the order in which Pacemaker's scheduler iterates over the nodes of a resource, to break ties in the same way.
 ///
 /// Pacemaker keeps the nodes in a hash table by id, and takes the first of several equally capable ones. The order was
 /// found by observing its choices: nodes 1 to 5 come as 1, 3, 5, 2, 4. It is exact for few nodes. With more nodes, ids

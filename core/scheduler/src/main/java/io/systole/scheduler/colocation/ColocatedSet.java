@@ -26,7 +26,7 @@ public final class ColocatedSet {
         this.placements = placements;
     }
 
-    /// The result includes the resource itself.
+    /// Returns the resource itself and all that must run on its node.
     public static List<Resource> of(
             Resource resource, ColocationPartners partners, Placements placements) {
         var set = new ColocatedSet(resource, partners, placements);

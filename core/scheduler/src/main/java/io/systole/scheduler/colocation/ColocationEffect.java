@@ -7,7 +7,7 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Placements;
 
-/// What a colocation affects at the moment.
+/// The effect that a colocation has on its dependent at the current point of placement.
 enum ColocationEffect {
     NOTHING,
     /// The node of the dependent.
@@ -15,7 +15,7 @@ enum ColocationEffect {
     /// The role of the dependent, which is placed already.
     ROLE;
 
-    /// With the placements so far.
+    /// Returns the effect under the placements so far.
     static ColocationEffect of(
             Colocation colocation, Resource dependent, Resource primary, Placements placements) {
         if (placements.isUnassigned(primary)) return NOTHING;
@@ -27,7 +27,7 @@ enum ColocationEffect {
         return fitsRoles(colocation, instance, insideOf(primary), placements) ? LOCATION : NOTHING;
     }
 
-    /// As if the primary were placed and the dependent were not.
+    /// Returns the effect as if the primary were placed and the dependent were not.
     static ColocationEffect preview(
             Colocation colocation, Resource dependent, Resource primary, Placements placements) {
         Resource instance = insideOf(dependent);

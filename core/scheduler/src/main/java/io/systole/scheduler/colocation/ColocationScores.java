@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Applies a colocation to its dependent.
+/// Applies a colocation constraint to its dependent resource.
 ///
 /// It changes the dependent's scores for nodes or, if the dependent is placed already, its priority for promotion.
 public final class ColocationScores {

@@ -6,7 +6,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Placements;
 
-/// Whether a dependent's preferences may move the primary.
+/// Decides whether the node preferences of a colocation's dependent may affect the placement of its primary.
 public final class Influence {
     private final Placements placements;
 
@@ -21,7 +21,7 @@ public final class Influence {
     /// @param primary the instance of the primary in question
     public boolean moves(Colocation colocation, Resource primary) {
         if (!colocation.influence() && placements.isActive(primary)) return false;
-        // It stays where it is, so the instances on other nodes need not make way for it.
+        // A held dependent stays where it is, so the instances on other nodes need not make way.
         if (primary.top() instanceof Clone && placements.keepsRole(colocation.dependent()))
             return false;
         return !isBundleConnection(colocation.dependent())

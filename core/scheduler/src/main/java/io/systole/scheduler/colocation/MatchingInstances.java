@@ -22,13 +22,13 @@ final class MatchingInstances {
         this.places = places;
     }
 
-    /// By node, in any role.
+    /// Returns the primary's instance on the dependent's node, in any role.
     Optional<Resource> of(Resource dependent, Clone primary) {
         return search(
                 dependent, node -> first(primary, Role.UNKNOWN, (_, location) -> location == node));
     }
 
-    /// By a node attribute, among the instances that will have the role.
+    /// Returns an instance that will have the role, on a node with the same value of the attribute as the dependent's.
     Optional<Resource> of(Resource dependent, Clone primary, Role role, String attribute) {
         return search(
                 dependent,

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The nodes that a resource prefers or avoids, as seen by another resource that is colocated with it.
+/// Calculates the node preferences that a resource passes on to another one with which it is colocated.
 final class NodePreferences {
     private final Placements placements;
     private final SamePlace places;
@@ -29,11 +29,11 @@ final class NodePreferences {
         this.constraints = constraints;
     }
 
-    /// The score is never 0.
+    /// A score for one node, never 0.
     record Preference(Node node, Score score) {}
 
     /// @param target the resource that gets the preferences
-    /// @param scores of the target: only their nodes count
+    /// @param scores the target's scores; only their nodes count
     /// @param factor the share of a preference that the colocations on the path leave
     List<Preference> of(
             Resource source, Colocation via, Resource target, NodeScores scores, float factor) {
@@ -42,8 +42,7 @@ final class NodePreferences {
         int stickiness = via.primary().options().stickiness();
         for (Preference full : atFullStrength(source, via, target, scores)) {
             // If the target must avoid a resource, the nodes which that resource avoids don't
-            // become
-            // preferred, unless the dependent has no choice.
+            // become preferred, unless the dependent has no choice.
             boolean ignored =
                     factor < 0
                             && full.score().isNegative()
@@ -104,8 +103,8 @@ final class NodePreferences {
         var all = own.copy();
         for (Location location : constraints.locations(group)) {
             if (!location.appliesTo(placements.nextRole(source))) continue;
-            for (Location.Wish wish : location.wishes())
-                all.add(wish.node(), Score.ZERO, wish.score(), Cause.LOCATION, location.id());
+            for (Location.Wish nodeScore : location.wishes())
+                all.add(nodeScore.node(), Score.ZERO, nodeScore.score(), Cause.LOCATION, location.id());
         }
         return all;
     }

@@ -23,7 +23,7 @@ public final class SamePlace {
         this.onlyClusterNodes = !inventory.hasRemoteNodes();
     }
 
-    /// Whether the attribute has another value on every node.
+    /// Whether the attribute has a different value on every node.
     boolean isUniquePerNode(String attribute) {
         return onlyClusterNodes && attribute.equals(NAME);
     }

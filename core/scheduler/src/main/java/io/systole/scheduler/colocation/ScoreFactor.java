@@ -2,7 +2,7 @@ package io.systole.scheduler.colocation;
 
 import io.systole.model.Score;
 
-/// Multiplies scores by a factor.
+/// Multiplies a score by a factor, to weaken a preference that is passed along a colocation.
 final class ScoreFactor {
     private ScoreFactor() {}
 

@@ -1,14 +1,14 @@
 package io.systole.scheduler.colocation;
 
-/// Limits the steps along colocations that are taken for one plan.
+/// Limits how many colocations are followed for one plan when preferences are propagated.
 ///
 /// Among resources that are all colocated with each other there are exponentially many paths. Pacemaker follows all of
 /// them, for hours if need be; Systole stops and warns.
 final class StepBudget {
-    /// For all walks of a plan together: some seconds.
+    /// The steps for all walks of a plan together, which take some seconds.
     private static final int SHARED = 1_000_000;
 
-    /// For each walk, even if the shared steps are used up.
+    /// The steps that each walk gets, even if the shared ones are used up.
     private static final int PER_WALK = 2_000;
 
     private int shared = SHARED;

@@ -10,7 +10,8 @@ import io.systole.scheduler.inventory.Resource;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What seems to speak against the node that a resource gets, and does not.
+/// Explains why a resource gets a node although its configuration or failures seem to rule that out: a location names an unknown
+/// node, a colocation lacks its role, an ordering lacks a colocation, or the failures are below `migration-threshold`.
 record ApparentObstacles(DecidedPlan decided) {
     private static final List<String> LOCAL_STORAGE = List.of("Filesystem", "LVM", "LVM-activate");
 

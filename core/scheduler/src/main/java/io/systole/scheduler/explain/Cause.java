@@ -11,17 +11,20 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// A reason, and the reasons for that: a tree that ends at what a person can touch.
+/// A tree that explains a decision: a [Reason], and the causes of that reason. The leaves are what an operator can change, such
+/// as a setting or a failure.
 public record Cause(Reason reason, List<Cause> because) {
     public Cause {
         because = List.copyOf(because);
     }
 
+    /// One sentence of the tree, for display.
+    ///
     /// @param depth 0 for a cause of the decision itself
-    /// @param isLink it only leads from the line above to those below
+    /// @param isLink whether it only connects the line above with those below
     public record Line(int depth, String sentence, boolean isLink) {}
 
-    /// This cause and all beneath it, each before its own causes.
+    /// Returns this cause and all beneath it, each before its own causes.
     public Stream<Cause> all() {
         return Stream.concat(Stream.of(this), because.stream().flatMap(Cause::all));
     }
@@ -34,14 +37,14 @@ public record Cause(Reason reason, List<Cause> because) {
         return lines(causes, Reason::sentence).stream().map(Line::sentence).toList();
     }
 
-    /// The most telling sentences, in one line.
+    /// Returns the most informative sentences, in one line.
     public static String inBrief(List<Cause> causes) {
         return CauseOutline.of(lines(causes, Reason::sentence)).stream()
                 .map(Line::sentence)
                 .collect(joining("; "));
     }
 
-    /// Each sentence once, followed by its causes.
+    /// Flattens the trees into lines: each sentence once, followed by its causes.
     public static List<Line> lines(List<Cause> causes, Function<Reason, String> words) {
         var lines = new LinkedHashMap<String, Line>();
         collect(causes, 0, words, lines);
@@ -76,7 +79,7 @@ public record Cause(Reason reason, List<Cause> because) {
         });
     }
 
-    /// After a rule that excludes a node, only a preference that no request can outweigh is worth a word.
+    /// Drops the preferences that follow a reason which excludes the node, except those that no request can outweigh.
     private static List<Cause> withoutMootScores(List<Cause> causes) {
         return causes.stream()
                 .filter(cause ->
@@ -109,7 +112,7 @@ public record Cause(Reason reason, List<Cause> because) {
                 .toList();
     }
 
-    /// The score that a request or a failed migration makes says less than these do themselves.
+    /// Whether this only reports the score that a request or a failed migration has caused. Then these are shown instead.
     private boolean isOnlyPoints() {
         boolean isScore =
                 reason instanceof Reason.Banned

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Shortens a long chain of causes. Its beginning says what decided, and its ends what a person can change, so the middle goes.
+/// Shortens a long chain of causes for display by dropping its middle. The beginning says what decided, and the ends say what an
+/// operator can change.
 public final class CauseOutline {
     private static final int MOST_LINES = 5;
 
     private CauseOutline() {}
 
-    /// At most five lines for each cause of the decision itself, and at most five such causes.
+    /// Returns at most five lines for each cause of the decision itself, and at most five such causes.
     public static List<Line> ofEach(List<Line> lines) {
         var causes = new ArrayList<List<Line>>();
         for (Line line : lines) {
@@ -24,7 +25,7 @@ public final class CauseOutline {
         return causes.stream().limit(MOST_LINES).flatMap(it -> of(it).stream()).toList();
     }
 
-    /// At most five lines in all. One that follows a gap begins with an ellipsis.
+    /// Returns at most five lines in all. A line that follows a gap begins with an ellipsis.
     static List<Line> of(List<Line> lines) {
         if (lines.size() <= MOST_LINES) return lines;
         int last = lines.size() - 1;

@@ -32,11 +32,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// Finds the causes of what a plan does, or leaves undone, from resource to resource down to where they end.
+/// Builds the tree of [Cause]s for what a plan does to a resource, or leaves undone, by following the causes from resource to
+/// resource. This is the core of `systole why` and `why-not`.
 ///
-/// Good for one answer. It asks no question twice, so an answer has no circle.
+/// Use a new instance for each answer. It runs no query twice, so the tree has no cycle.
 final class CauseSearch {
-    /// Nobody reads a longer chain. The last link names the resource to ask about next.
+    /// The maximum length of a chain of causes. The last link names the resource to ask about next.
     private static final int DEEPEST = 60;
 
     private enum Topic {
@@ -72,9 +73,9 @@ final class CauseSearch {
 
     private List<Cause> ask(
             Topic topic, Primitive resource, Optional<Node> node, Supplier<List<Cause>> answer) {
-        var question = new Question(topic, resource, node);
-        if (open.size() >= deepest || !asked.add(question)) return List.of();
-        open.add(question);
+        var query = new Question(topic, resource, node);
+        if (open.size() >= deepest || !asked.add(query)) return List.of();
+        open.add(query);
         List<Cause> causes = List.copyOf(new LinkedHashSet<>(answer.get()));
         open.removeLast();
         return causes;
@@ -88,12 +89,12 @@ final class CauseSearch {
                                 && it.resource().lineage().contains(resource));
     }
 
-    /// Whether the question at hand came up on the way to another answer.
+    /// Whether the current query is nested in another one.
     boolean isFollowing() {
         return open.size() > 1;
     }
 
-    /// Why it comes to its outcome.
+    /// Returns the causes of the resource's outcome.
     List<Cause> of(Primitive primitive) {
         var found = new ArrayList<>(outcomeCauses(primitive));
         Outcome outcome = decided.outcome(primitive);
@@ -105,7 +106,7 @@ final class CauseSearch {
         return found;
     }
 
-    /// What has to end before its change begins.
+    /// Returns the services, fencings and running operations that the resource's change has to wait for.
     List<Cause> delays(Primitive primitive) {
         Outcome outcome = decided.outcome(primitive);
         var service =
@@ -121,10 +122,10 @@ final class CauseSearch {
                     new Reason.WaitsForService(
                                     outcome.name(), service.get().resource(), service.get().until())
                             .end());
-        boolean isAskedFor =
+        boolean hasUnconfirmedFailure =
                 situation.alarms().stream()
                         .anyMatch(it -> it.isOpen() && it.resource() == primitive);
-        if ((outcome.change().isEmpty() && !isAskedFor)
+        if ((outcome.change().isEmpty() && !hasUnconfirmedFailure)
                 || outcome.isStuck()
                 || !outcome.healthy()
                 || decided.busy.contains(primitive)) return List.of();
@@ -148,12 +149,13 @@ final class CauseSearch {
         return found;
     }
 
+    /// Returns the causes that keep the resource off the node.
     List<Cause> against(Primitive primitive, Node node) {
         var obstacles = new NodeObstacles(this, decided);
         return ask(Topic.PLACE, primitive, Optional.of(node), () -> obstacles.of(primitive, node));
     }
 
-    /// Empty unless it is a promotable instance that has a node.
+    /// Explains the role of an instance; empty unless it is promotable and has a node.
     List<Cause> role(Primitive instance) {
         var node = assignment.node(instance);
         if (!(instance.top() instanceof Clone clone) || !clone.isPromotable() || node.isEmpty())
@@ -162,7 +164,7 @@ final class CauseSearch {
         return ask(Topic.ROLE, instance, node, () -> roles.of(instance, clone, node.get()));
     }
 
-    /// A remote node is down for the reasons of its connection.
+    /// Explains why the node can't run resources. A remote node is down for the reasons of its connection.
     List<Cause> unfit(Node node) {
         var condition = assignment.of(node);
         var connection =
@@ -175,7 +177,7 @@ final class CauseSearch {
                         : failures);
     }
 
-    /// Empty unless it is held.
+    /// Explains the resource's fixed placement; empty if it has none.
     List<Cause> kept(Primitive primitive) {
         FixedPlacement hold = assignment.holds().of(primitive).orElse(null);
         if (hold == null) return List.of();
@@ -188,7 +190,7 @@ final class CauseSearch {
         return List.of(kept(hold, why));
     }
 
-    /// Empty unless the state of its migration decides its node.
+    /// Explains how the state of its migration decides the resource's node; empty if it does not.
     List<Cause> required(Primitive primitive) {
         var activity = situation.of(primitive);
         var reason = new HoldReason.Migration(activity.migration());
@@ -236,7 +238,7 @@ final class CauseSearch {
                 .toList();
     }
 
-    /// Empty unless it waits for room that others would leave to it.
+    /// Explains a hold on a resource that would have to swap hosts with others for lack of room; empty for any other.
     private List<Cause> swap(Hold hold) {
         Primitive resource = hold.resource();
         for (DecidedPlan earlier : decided.without(hold).stream().toList())
@@ -295,7 +297,8 @@ final class CauseSearch {
                 : decisiveFirst(ofActions(primitive, outcome, found), outcome);
     }
 
-    /// An interruption is not decided by the choice of the next node, or by an attempt that has only failed.
+    /// Removes or demotes the causes that don't decide an interruption: the choice of the next node, and a migration that has
+    /// only failed.
     private static List<Cause> decisiveFirst(List<Cause> causes, Outcome outcome) {
         if (!outcome.disturbed()) return causes;
         if (causes.stream()
@@ -310,7 +313,7 @@ final class CauseSearch {
         return causes;
     }
 
-    /// After its backoff a failure explains only the next attempt.
+    /// Whether a failed migration helps to explain the outcome. After its backoff it explains only the next attempt.
     private static boolean matters(AvoidedTarget failed, Outcome outcome) {
         return !outcome.before().contains(failed.target().name())
                 && !failed.hasMigratedSince()
@@ -319,7 +322,7 @@ final class CauseSearch {
                         || (outcome.change().isPresent() && failed.lastFailure().isPresent()));
     }
 
-    /// Adds why its actions are necessary, or impossible.
+    /// Adds why the resource's actions are necessary, or impossible.
     private List<Cause> ofActions(Primitive primitive, Outcome outcome, List<Cause> found) {
         if (decided.analysis.isRedefined(primitive) || outcome.is(Verb.RELOAD))
             found.add(new Reason.DefinitionChanged(outcome.name()).end());
@@ -361,7 +364,7 @@ final class CauseSearch {
         return found;
     }
 
-    /// Why it leaves its node, and why it has no other.
+    /// Explains why the resource leaves its node, and why it has no other.
     private List<Cause> placement(Primitive primitive, Outcome outcome) {
         var home = situation.currentNode(primitive);
         if (assignment.holds().of(primitive).isPresent()) {
@@ -394,7 +397,7 @@ final class CauseSearch {
             boolean isMissed = home.isEmpty() || primitive.isUnique();
             if (isMissed) nodes.addAll(free.isEmpty() ? decided.nodesFor(primitive) : free);
         }
-        // After its own node, the one that lacks the least decides.
+        // Its own node comes first, then those with the fewest obstacles.
         nodes.stream()
                 .map(node -> Map.entry(node, against(primitive, node)))
                 .sorted(
@@ -443,9 +446,9 @@ final class CauseSearch {
         return found;
     }
 
-    /// The other resource whose doing it is.
+    /// Returns the cause that names the other resource which is responsible for the outcome, if there is one.
     ///
-    /// @param isUnexplained also looks at those that the reasons of its actions don't name
+    /// @param isUnexplained whether to consider also resources that the reasons of its actions don't name
     private List<Cause> others(Primitive primitive, boolean isUnexplained) {
         var suspects = decided.analysis.culprits(primitive, isUnexplained);
         var here = new ArrayList<>(situation.of(primitive).active());

@@ -5,7 +5,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.scheduler.explain.ResourceChange.Verb;
 
-/// What happens to a resource, in words.
+/// Renders the [Outcome] of a resource as an English sentence or clause.
 final class ChangeText {
     private ChangeText() {}
 

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the [ConstraintEffects] of a plan.
+/// Computes the [ConstraintEffects] of a plan: which colocations and locations it satisfies, and which promotions it forces.
 record ConstraintEffectReader(DecidedPlan decided) {
     private enum Time {
         BEFORE,
@@ -74,7 +74,7 @@ record ConstraintEffectReader(DecidedPlan decided) {
                 .collect(Collectors.toSet());
     }
 
-    /// What runs in a bundle counts as running where its container does.
+    /// Returns the nodes of the resource in this role. A resource in a bundle counts as running where its container does.
     private Stream<Node> hosts(Resource resource, Role role, Time time) {
         return resource.primitives().stream()
                 .filter(it -> !it.isConnection() || it == resource)
@@ -104,17 +104,17 @@ record ConstraintEffectReader(DecidedPlan decided) {
         var origins = new LocationOrigins(decided);
         for (Location location : decided.index.all().locations()) {
             ConstraintEffects.Source source = origins.source(location.id());
-            for (Location.Wish wish : location.wishes())
-                if (wish.score().isNegative() || source != ConstraintEffects.Source.ADMINISTRATOR)
+            for (Location.Wish nodeScore : location.wishes())
+                if (nodeScore.score().isNegative() || source != ConstraintEffects.Source.ADMINISTRATOR)
                     found.add(
                             new ConstraintEffects.Located(
                                     location.id(),
                                     location.resource().baseId(),
-                                    wish.node().name(),
-                                    wish.score(),
+                                    nodeScore.node().name(),
+                                    nodeScore.score(),
                                     source,
                                     hosts(location.resource(), location.role(), Time.AFTER)
-                                            .anyMatch(wish.node()::equals)));
+                                            .anyMatch(nodeScore.node()::equals)));
         }
         return List.copyOf(found);
     }

@@ -4,9 +4,10 @@ import io.systole.model.NodeName;
 import io.systole.model.Score;
 import java.util.List;
 
-/// What the constraints and the agents' promotion scores achieve in one plan. A remedy must not lose any of it.
+/// Records which colocations, locations and promotion scores a plan respects. The search for fixes compares this between the
+/// original plan and a simulated one, because a remedy must not break any of them.
 ///
-/// @param locations        only bans, and what depends on node attributes
+/// @param locations        only bans, and locations that depend on node attributes
 /// @param forcedPromotions instances that end up promoted although their agent has given them no positive score
 public record ConstraintEffects(
         List<Colocated> colocations, List<Located> locations, List<String> forcedPromotions) {
@@ -27,7 +28,7 @@ public record ConstraintEffects(
             State before,
             State after) {}
 
-    /// What sets the score of a location.
+    /// The source of a location's score.
     public enum Source {
         ADMINISTRATOR,
         /// A rule on a node attribute, which an agent or a fence handler may write.

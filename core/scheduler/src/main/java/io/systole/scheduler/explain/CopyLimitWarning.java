@@ -5,7 +5,7 @@ import io.systole.scheduler.placement.Assignment;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Where a plan falls short of the configuration because of a limit that Systole has and Pacemaker doesn't.
+/// A warning that a plan falls short of the configuration, because of a limit that Systole has and Pacemaker doesn't.
 public sealed interface CopyLimitWarning {
     String sentence();
 

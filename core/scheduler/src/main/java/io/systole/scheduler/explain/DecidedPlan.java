@@ -30,7 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// One plan with all that led to it, as the search for causes reads it.
+/// A finished plan together with its situation, assignment and impact, as the input of [CauseSearch] and its helpers. Computes
+/// the [Outcome] of each resource on demand.
 final class DecidedPlan {
     final ImpactAnalysis analysis;
     final Situation situation;
@@ -78,13 +79,13 @@ final class DecidedPlan {
         }
     }
 
-    /// By the resource whose start or migration waits.
+    /// Returns the waits for services, by the id of the resource whose start or migration waits.
     Map<String, ServiceWait> serviceWaits() {
         if (serviceWaits == null) serviceWaits = new AwaitedServices(plan, situation).waits();
         return serviceWaits;
     }
 
-    /// The last plan without this hold, which shows what it prevents. None for a hold that depends on no plan.
+    /// Returns the last plan without this hold, which shows what the hold prevents. Empty for a hold that depends on no plan.
     Optional<DecidedPlan> without(FixedPlacement hold) {
         return rounds.stream()
                 .takeWhile(round -> !round.assignment().holds().all().contains(hold))
@@ -96,10 +97,10 @@ final class DecidedPlan {
         return new DecidedPlan(round, rounds, round.stuckActions(), Outcome.Status.WOULD_HAPPEN);
     }
 
-    /// An agent may quote its parameters when it fails.
-    String withoutSecrets(String words) {
+    /// Masks the CIB's secrets in a message, because an agent may quote its parameters when it fails.
+    String withoutSecrets(String message) {
         return masked.computeIfAbsent(
-                words, _ -> Secrets.of(inventory.cib().root()).maskedIn(words));
+                message, _ -> Secrets.of(inventory.cib().root()).maskedIn(message));
     }
 
     Optional<Node> place(Primitive primitive) {
@@ -110,7 +111,7 @@ final class DecidedPlan {
         return assignment.node(primitive).filter(node::equals).isPresent();
     }
 
-    /// Why it stays, if the scores alone would move it.
+    /// Returns why the resource stays, if the scores alone would move it.
     Optional<Reason.MerePreference> skippedMove(Primitive primitive) {
         return Optional.ofNullable(assignment.skippedMoves().get(primitive))
                 .map(it ->
@@ -121,7 +122,7 @@ final class DecidedPlan {
                                 ScorePart.wishes(assignment.scores(it.leader()), it.target())));
     }
 
-    /// Present if the priorities explain that one gets the place of the other.
+    /// Returns a reason if the priorities explain why the winner gets the place of the loser.
     Optional<Reason> higherPriority(Resource winner, Resource loser, Node node) {
         int high = winner.top().priority();
         int low = loser.top().priority();
@@ -136,7 +137,7 @@ final class DecidedPlan {
         return !assignment.isManaged(primitive) || situation.of(primitive).isLocationUncertain();
     }
 
-    /// The nodes of which one may ask why it isn't there.
+    /// Returns the nodes that an explanation should consider for the resource.
     List<Node> nodesFor(Primitive primitive) {
         var own = assignment.initialNodes(primitive);
         if (primitive.isBundled() && primitive.top() instanceof Clone && !own.isEmpty()) return own;
@@ -166,7 +167,7 @@ final class DecidedPlan {
         Role role = primitive.top().options().promotable() ? Role.UNPROMOTED : Role.STARTED;
         if (done.contains(Task.PROMOTE) || (wasPromoted && !done.contains(Task.DEMOTE) && !arrives))
             role = Role.PROMOTED;
-        boolean goesOn =
+        boolean keepsRunning =
                 !after.isEmpty()
                         && !activity.blocked()
                         && (!activity.failed() || done.contains(Task.DEMOTE))
@@ -178,7 +179,7 @@ final class DecidedPlan {
                 names(activity.active()),
                 names(after),
                 after.isEmpty() ? Role.STOPPED : role,
-                arrives || goesOn,
+                arrives || keepsRunning,
                 analysis.interrupts(primitive) || done.contains(Task.DEMOTE),
                 Optional.ofNullable(changes.get(primitive.id())),
                 waits.concern(primitive) ? Outcome.Status.NEVER_BEGINS : status);

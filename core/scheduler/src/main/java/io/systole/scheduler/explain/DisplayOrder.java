@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// In which order the instances of a clone are listed.
+/// Sorts the instances of a clone for the summary of a plan, in the order in which Pacemaker lists them.
 ///
-/// Pacemaker's scheduler sorts them once more by their numbers when it looks for them; where it never looks, the
-/// order in which they were placed stays.
+/// Pacemaker's scheduler sorts them once more by their numbers when it plans their probes. Where it plans none, they keep the
+/// order in which they were placed.
 final class DisplayOrder {
     private DisplayOrder() {}
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What was planned and will never begin, because in the end it waits for itself.
+/// Explains planned actions that will never begin, because in the end they wait for themselves.
 record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIndex constraints) {
 
     boolean concern(Primitive resource) {
@@ -31,7 +31,7 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
         return neverBegun.contains(action);
     }
 
-    /// Who waits for whom, from the resource on; empty if it waits for nothing impossible.
+    /// Returns the chain of waiting resources that starts at this one; empty if it waits for nothing impossible.
     List<Cause> causes(Primitive resource) {
         var way = first(resource).map(this::way).orElse(List.of());
         if (way.size() == 1) way = List.of(resource, resource);
@@ -48,7 +48,7 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
         return rest;
     }
 
-    /// From a step to the one it waits for, until a resource is met again.
+    /// Follows each action to the one it waits for, and returns their resources until one repeats.
     private List<Resource> way(PlannedAction start) {
         var way = new ArrayList<Resource>();
         var seen = new HashSet<PlannedAction>();

@@ -38,7 +38,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The decision in words: what is, what is going to happen, on what scores it rests, and why.
+/// Explains one decision of the scheduler to other modules: the state it found, what happens to each resource, the scores, and
+/// the causes. `systole why`, `why-not` and `simulate` are based on it.
 public final class Explanation {
     private final Situation situation;
     private final Drift drift;
@@ -52,7 +53,7 @@ public final class Explanation {
     private @Nullable DecidedPlan decided;
 
     /// @param rounds all plans that were made on the way, the first one first
-    /// @param neverBegun steps that would wait for one another without end; asked for only to explain them
+    /// @param neverBegun supplies the actions that would wait for one another forever; called only when needed
     public Explanation(
             Drift drift,
             ImpactAnalysis analysis,
@@ -68,7 +69,7 @@ public final class Explanation {
         this.summary = new Summarizer(situation, assignment, plan).summarize();
     }
 
-    /// What was seen before anything was decided.
+    /// Returns the state of the cluster before the decision.
     public Observation observation() {
         return Observation.of(situation);
     }
@@ -77,13 +78,13 @@ public final class Explanation {
         return summary;
     }
 
-    /// Where the plan falls short of what the document asks for.
+    /// Returns where the plan falls short of what the CIB asks for.
     public List<CopyLimitWarning> shortfalls() {
         return CopyLimitWarning.of(situation.inventory(), assignment);
     }
 
-    /// What has changed in the configuration of what runs without being acted on, for only secrets differ, and these may
-    /// be masked in the document. In the words of `crm_simulate`.
+    /// Returns the configuration changes of running resources that are not acted on, because only secrets differ and these may be
+    /// masked in the CIB. The wording is that of `crm_simulate`.
     public List<String> maskedChanges() {
         return drift.secretChanges().stream().distinct().map(Explanation::describe).toList();
     }
@@ -99,30 +100,30 @@ public final class Explanation {
                         entry.attribute("transition-magic", ""));
     }
 
-    /// What happens to the resource and why; for a collective, to all that belongs to it. Empty if there is no such
+    /// Returns what happens to the resource and why; for a collective, to each of its primitives. Empty if there is no such
     /// resource.
     public List<Why> why(String resource) {
         return primitives(resource).map(this::why).toList();
     }
 
-    /// How the places of the resource, and of all that belongs to it, were chosen. Empty if there is no such resource.
+    /// Returns how the node of each primitive of the resource was chosen. Empty if there is no such resource.
     public List<NodeChoice> choices(String resource) {
 
-        var questions = new NodeChoiceExplainer(decided());
-        return primitives(resource).map(questions::choice).toList();
+        var explainer = new NodeChoiceExplainer(decided());
+        return primitives(resource).map(explainer::choice).toList();
     }
 
-    /// How every place was chosen.
+    /// Returns how the node of every primitive was chosen.
     public List<NodeChoice> choices() {
-        var questions = new NodeChoiceExplainer(decided());
+        var explainer = new NodeChoiceExplainer(decided());
         return situation.inventory().topLevel().stream()
                 .flatMap(it -> it.primitives().stream())
-                .map(questions::choice)
+                .map(explainer::choice)
                 .toList();
     }
 
-    /// Why a resource does not run on a node; empty if there is no such resource or node. By the bare id of a clone,
-    /// or of what is cloned, any of the instances is meant.
+    /// Returns why a resource does not run on a node; empty if there is no such resource or node. The id of a clone, or of the
+    /// cloned resource without an instance number, means any instance.
     public Optional<WhyNot> whyNot(String resource, NodeName node) {
         return situation
                 .inventory()
@@ -130,8 +131,7 @@ public final class Explanation {
                 .flatMap(where -> new NodeChoiceExplainer(decided()).whyNot(resource, where));
     }
 
-    /// Because of what a step of the transition is taken, by the step's number; steps without a cause of their own are
-    /// not mentioned.
+    /// Returns the reason for each step of the transition, by step number. Steps without a reason of their own are omitted.
     public Map<Integer, String> causes() {
         var causes = new TreeMap<Integer, String>();
         for (PlannedAction action : plan.chosen())
@@ -152,12 +152,12 @@ public final class Explanation {
         var search = new CauseSearch(decided());
         var causes = new ArrayList<>(search.of(primitive));
         causes.addAll(search.delays(primitive));
-        var doubt =
+        var inconclusive =
                 situation.of(primitive).change().doubt().filter(_ -> !drift.needsCheck(primitive));
         String name = primitive.plainName();
-        if (doubt.isPresent())
+        if (inconclusive.isPresent())
             causes.addFirst(
-                    doubt.get()
+                    inconclusive.get()
                             .rejection()
                             .<Reason>map(words -> new Reason.ChangeRejected(name, words))
                             .orElseGet(() -> new Reason.ChangeKept(name, false))
@@ -166,9 +166,9 @@ public final class Explanation {
         else if (drift.needsCheck(primitive) && !decided().outcome(primitive).disturbed())
             causes.add(new Reason.ChangeKept(name, false).end());
         causes.addAll(new ApparentObstacles(decided()).of(primitive));
-        for (UnconfirmedFailure alarm : situation.alarms())
-            if (alarm.resource() == primitive
-                    && UnconfirmedFailureState.of(alarm)
+        for (UnconfirmedFailure failure : situation.alarms())
+            if (failure.resource() == primitive
+                    && UnconfirmedFailureState.of(failure)
                             instanceof UnconfirmedFailureState.Open open)
                 causes.addFirst(
                         new Reason.AskedAgain(open.resource(), open.node(), open.words()).end());
@@ -189,14 +189,14 @@ public final class Explanation {
         return new Why(decided().outcome(primitive), causes);
     }
 
-    /// Without those that are neither configured nor active.
+    /// Returns all primitives, except those that are neither configured nor active.
     private Stream<Primitive> primitives() {
         return situation.inventory().topLevel().stream()
                 .flatMap(it -> it.primitives().stream())
                 .filter(it -> !it.isRemoved() || situation.of(it).isActive());
     }
 
-    /// Those that go by the name, or belong to what goes by it.
+    /// Returns the primitives that have this name, or belong to a resource that has it.
     private Stream<Primitive> primitives(String name) {
         return situation.inventory().all().stream()
                 .filter(it -> it.id().equals(name) || it.baseId().equals(name))
@@ -206,12 +206,12 @@ public final class Explanation {
                         !it.isRemoved() || it.parent().isEmpty() || situation.of(it).isActive());
     }
 
-    /// What the plan makes of every primitive.
+    /// Returns the outcome of every primitive.
     public List<Outcome> outcomes() {
         return primitives().map(decided()::outcome).toList();
     }
 
-    /// The same for a resource and all that belongs to it.
+    /// Returns the outcome of each primitive of the resource.
     public List<Outcome> outcomes(String resource) {
         return primitives(resource).map(decided()::outcome).toList();
     }
@@ -240,7 +240,7 @@ public final class Explanation {
                 .orElse(node);
     }
 
-    /// Whether it is part of a bundle of which another replica keeps running.
+    /// Whether the resource is part of a bundle of which another replica keeps running.
     public boolean isSpareReplica(String resource) {
         return situation
                 .inventory()
@@ -255,7 +255,7 @@ public final class Explanation {
                 .isPresent();
     }
 
-    /// What the plan does to all that runs, with the causes in brief.
+    /// Returns the plan's impact on all running resources, with the causes in brief.
     public ImpactReport impact() {
         var known = new HashMap<Primitive, String>();
         return analysis.impact(
@@ -265,7 +265,7 @@ public final class Explanation {
                 this::describe);
     }
 
-    /// Only the hold with which others begin is followed to its causes.
+    /// Describes a hold. Only one that prevents an interruption is followed to its causes, not those that result from it.
     private String describe(Hold hold) {
         var causes = new CauseSearch(decided()).kept(hold.resource()).getFirst().because();
         return hold.reason() instanceof HoldReason.Spares && !causes.isEmpty()
@@ -273,8 +273,8 @@ public final class Explanation {
                 : hold.because();
     }
 
-    /// Why resources that could migrate live, and what waits for such, are interrupted all the same; and why what was planned
-    /// never begins.
+    /// Explains the unexpected outcomes: interruptions of resources that could migrate live or that depend on such a resource,
+    /// and planned changes that never begin.
     public List<Why> interruptions() {
         return primitives()
                 .filter(this::isSurprise)
@@ -292,7 +292,7 @@ public final class Explanation {
                 || analysis.culprits(primitive, false).anyMatch(Primitive::isMigratable);
     }
 
-    /// Every score placement looked at, in the order in which it did.
+    /// Returns every score that placement used, in the order of use and in the format of `crm_simulate`.
     public List<String> scores() {
         return assignment.scoreLines().stream().map(Explanation::describe).toList();
     }
@@ -312,7 +312,7 @@ public final class Explanation {
         };
     }
 
-    /// What nodes offered, what was taken of it, and what remains.
+    /// Returns the lines that show each node's capacity, what resources take of it, and what remains.
     public List<String> utilization() {
         return assignment.utilizationLines().stream().map(Explanation::describe).toList();
     }

@@ -24,7 +24,8 @@ import java.util.Locale;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/// Where the score of a location comes from: a command, DRBD's fence handler, or a rule with the attributes that it tests.
+/// Explains where the score of a location constraint comes from: a command, DRBD's fence handler, or a rule with the node
+/// attributes that it tests.
 final class LocationOrigins {
     static final String NOTE = "systole-reason";
     private static final String DRBD = "drbd-fence-by-handler";
@@ -78,8 +79,8 @@ final class LocationOrigins {
                                         resource.plainName(),
                                         it.id(),
                                         it.wishes().stream()
-                                                .filter(wish -> !wish.score().isNegative())
-                                                .map(wish -> wish.node().name())
+                                                .filter(nodeScore -> !nodeScore.score().isNegative())
+                                                .map(nodeScore -> nodeScore.node().name())
                                                 .toList())
                                 .end())
                 .toList();
@@ -90,7 +91,7 @@ final class LocationOrigins {
         var found = new ArrayList<Cause>();
         for (Location location : index.locations(resource))
             if (location.wishes().stream()
-                            .noneMatch(wish -> wish.node() == node || wish.score().isNegative())
+                            .noneMatch(nodeScore -> nodeScore.node() == node || nodeScore.score().isNegative())
                     && index.definition(location.id()).orElse(null)
                             instanceof LocationDefinition written)
                 found.addAll(rule(written, node, false));
@@ -152,7 +153,7 @@ final class LocationOrigins {
         return found;
     }
 
-    /// A guess from the name, and from where the attribute is stored.
+    /// Guesses who has set a node attribute, from its name and from where it is stored.
     private Reason.Writer writer(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (lower.startsWith(HEALTH)) return Reason.Writer.HEALTH_AGENT;

@@ -9,10 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// What the name of a resource means: a primitive, the members of a group, or copies of one thing.
+/// The primitives that a resource's name stands for in `why-not`: one primitive, the members of a group, or the copies of a clone
+/// or bundle.
 ///
-/// @param collective what was named, or what the named copies belong to
-/// @param name       how to speak of it
+/// @param collective the named resource, or the one that the named copies belong to
+/// @param name       the name to use in messages
 /// @param all        one primitive for each copy; of a group its members
 /// @param most       how many copies there may be
 record NamedInstances(Resource collective, String name, List<Primitive> all, int most) {
@@ -35,7 +36,7 @@ record NamedInstances(Resource collective, String name, List<Primitive> all, int
         };
     }
 
-    /// By the bare id of what is cloned, or of a member of a cloned group, the copies of that are meant.
+    /// Resolves the id, without instance number, of a cloned resource or a member of a cloned group to all its copies.
     static NamedInstances of(Resource instance, String bareName) {
         if (instance.isBundled()) return of(instance.topIncludingBundle());
         return instance.top() instanceof Clone clone

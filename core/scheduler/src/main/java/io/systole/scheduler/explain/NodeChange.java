@@ -3,15 +3,15 @@ package io.systole.scheduler.explain;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
-/// What is going to happen to a node.
+/// A fencing or shutdown of a node, as an entry in the [Summary] of a plan.
 public sealed interface NodeChange {
     NodeName node();
 
-    /// The line that reports it; a shutdown is the node's own wish and no news.
+    /// Returns the line that reports the change. A shutdown has none, because the node itself has requested it.
     Optional<String> describe();
 
     /// @param action   `reboot`, `off` or `on`
-    /// @param launcher what a guest node lives in
+    /// @param launcher for a guest node, the resource that it runs in
     record Fence(String action, NodeName node, Optional<String> launcher, String reason)
             implements NodeChange {
         @Override

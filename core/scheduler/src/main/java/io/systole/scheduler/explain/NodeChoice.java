@@ -5,16 +5,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// How the place of a resource was chosen: its node, and how every node stood.
+/// Shows how the node of a resource was chosen: the result, and the rating of every node.
 ///
-/// @param place     none if there was none for it
-/// @param standings the chosen node first, then by score; of equals in natural order of their names
+/// @param place     empty if the resource got no node
+/// @param standings the chosen node first, then by score, then in natural name order
 public record NodeChoice(String resource, Optional<NodeName> place, List<NodeRating> standings) {
     public NodeChoice {
         standings = List.copyOf(standings);
     }
 
-    /// The node it could most easily be brought to instead: with the fewest obstacles, of equals the better one.
+    /// Returns the node to which the resource could most easily be moved instead: the one with the fewest obstacles, and among
+    /// equals the one with the better score.
     public Optional<NodeRating> alternative() {
         return standings.stream()
                 .filter(standing -> !standing.chosen())

@@ -8,10 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Answers "why there?" and "why not there?".
+/// Explains why a resource was placed on its node ([NodeChoice]), or not on another ([WhyNot]).
 record NodeChoiceExplainer(DecidedPlan decided) {
 
-    /// How every node stood when the resource was placed. Partners are named, and not followed.
+    /// Rates every node for the resource. Colocated resources are named as obstacles, but their own causes are not followed.
     NodeChoice choice(Primitive primitive) {
         var place = decided.place(primitive);
         var scores = decided.assignment.scores(primitive);
@@ -39,7 +39,7 @@ record NodeChoiceExplainer(DecidedPlan decided) {
                         .from(why));
     }
 
-    /// About the resource of that very id; else about the copies that share the bare id.
+    /// Answers for the resource with exactly this id, or else for the instances that share it as their base id.
     Optional<WhyNot> whyNot(String name, Node node) {
         var copy = decided.inventory.all().stream().filter(it -> it.baseId().equals(name));
         var exact = decided.inventory.resource(name).map(NamedInstances::of);
@@ -48,7 +48,7 @@ record NodeChoiceExplainer(DecidedPlan decided) {
                 .map(named -> named.isMany() ? ofCopies(named, node) : ofMembers(named, node));
     }
 
-    /// For a group the first member that is not there answers.
+    /// Answers for a group with its first member that is not on the node.
     private WhyNot ofMembers(NamedInstances named, Node node) {
         return named.all().stream()
                 .map(member -> answer(member.id(), member, node))

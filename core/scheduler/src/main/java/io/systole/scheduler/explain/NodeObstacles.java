@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The part of a [CauseSearch] that reads scores: what keeps a resource from a node where placement did not put it.
+/// Explains from the scores what keeps a resource off a node: bans, colocations and preferences. A part of [CauseSearch].
 final class NodeObstacles {
     private final CauseSearch search;
     private final DecidedPlan decided;
@@ -57,7 +57,7 @@ final class NodeObstacles {
                 || reason instanceof Reason.Kept;
     }
 
-    /// All that would have to go.
+    /// Returns all obstacles that would have to be removed for the resource to run on the node.
     List<Cause> of(Primitive primitive, Node node) {
         var found = new ArrayList<>(own.of(primitive));
         if (decided.isLeftAlone(primitive) || primitive.isRemoved()) return found;
@@ -97,7 +97,7 @@ final class NodeObstacles {
         return found;
     }
 
-    /// What keeps all copies away, or the first member of a group that isn't there.
+    /// Returns what keeps all copies off the node, or the first member of a group that isn't there.
     List<Cause> of(NamedInstances named, Node node) {
         var away = named.all().stream().filter(it -> !decided.isPlaced(it, node)).toList();
         if (away.isEmpty()) return List.of();
@@ -114,7 +114,7 @@ final class NodeObstacles {
         return found;
     }
 
-    /// What made the score negative. On a node that can't run anything, what others say of it is no news.
+    /// Returns what made the score negative. On a node that can't run anything, bans that come from other resources are omitted.
     List<Cause> bans(Resource resource, Node node) {
         var scores = assignment.scores(resource);
         if (!assignment.initialNodes(resource).contains(node))
@@ -176,7 +176,7 @@ final class NodeObstacles {
         return new Reason.NotNamed(resource.plainName(), node.name()).from(why);
     }
 
-    /// Those on the node; else a failure elsewhere was so bad that it counts everywhere.
+    /// Returns the failures on the node, or else those elsewhere, of which one was so severe that it counts everywhere.
     private List<Cause> failures(Resource resource, Node node) {
         var there = own.failures(resource, node);
         return there.isEmpty() ? own.failures(resource) : there;
@@ -276,7 +276,7 @@ final class NodeObstacles {
         return found.isEmpty() && !leadsBack ? List.of(banned.end()) : found;
     }
 
-    /// Empty if the colocation is met on the node.
+    /// Explains how the colocation's primary keeps the resource off the node; empty if the colocation is met there.
     List<Cause> primary(Resource resource, Node node, Colocation colocation) {
         Resource partner = colocation.primary();
         String name = resource.plainName();
@@ -300,14 +300,15 @@ final class NodeObstacles {
                 new Reason.PartnerElsewhere(name, node.name(), other, bond, role, nodes).from(why));
     }
 
-    /// What runs in a bundle counts as running where its container does.
+    /// Returns the assigned node. A resource in a bundle counts as running where its container does.
     private Optional<Node> host(Primitive part) {
         var node = assignment.node(part);
         var container = node.filter(Node::isInsideBundle).flatMap(Node::launcher);
         return container.flatMap(assignment::node).or(() -> node);
     }
 
-    /// Empty unless the dependent has reasons of its own to keep away from the node.
+    /// Explains how the colocation's dependent keeps the resource off the node; empty unless it has reasons of its own to avoid
+    /// it.
     List<Cause> dependent(Resource resource, Node node, Colocation colocation) {
         Resource partner = colocation.dependent();
         if (colocation.score().isNegative()) return List.of();
@@ -328,7 +329,7 @@ final class NodeObstacles {
 
     // ---- Preferences.
 
-    /// The node it went to, against this one; where this one is barred, as it would be without the bars.
+    /// Compares this node with the one that the resource got. If this one is banned, its score without the bans counts.
     private Optional<Cause> compare(Primitive primitive, Node node, boolean barred) {
         var scores = assignment.scores(primitive);
         Node other = assignment.node(primitive).orElse(node);
@@ -377,7 +378,7 @@ final class NodeObstacles {
         return Optional.of(new Reason.Tied(name, node.name(), other.name(), there, by).from(why));
     }
 
-    /// Whether the part speaks against its node, or less for it than for the other one.
+    /// Whether the part is negative, or gives its node fewer points than it gives the other one.
     private static boolean isInferior(ScorePart part, List<ScorePart> ofOther) {
         return part.points().isNegative()
                 || ofOther.stream()
@@ -386,7 +387,7 @@ final class NodeObstacles {
                                         && it.points().compareTo(part.points()) > 0);
     }
 
-    /// Where the points for a node come from, also those that dependents have handed on.
+    /// Returns the origins of the points for a node, including those that dependents have passed on.
     List<Cause> pull(Resource resource, List<ScorePart> parts, Node node) {
         var found = new ArrayList<>(origins.of(parts, node));
         var handedOn =

@@ -4,10 +4,10 @@ import io.systole.model.NodeName;
 import io.systole.model.Score;
 import java.util.List;
 
-/// How a node stood when a place was sought for a resource.
+/// The rating of one node in the placement of a resource: its score, the parts of that, and the obstacles.
 ///
-/// @param score     the final score; −INFINITY if the node was never thought of
-/// @param weights   what made the score, the earliest first; what adds nothing is left out
+/// @param score     the final score; −INFINITY if the node was never considered
+/// @param weights   the parts of the score, the earliest first; those of 0 are left out
 /// @param obstacles why it was rejected; empty for the node that was chosen
 public record NodeRating(
         NodeName node,

@@ -5,14 +5,14 @@ import io.systole.model.Role;
 import java.util.List;
 import java.util.Optional;
 
-/// What a plan makes of one primitive.
+/// The result of a plan for one primitive: where and in which role it runs afterwards, and whether it is interrupted.
 ///
 /// @param resource its id, instance number included
-/// @param name how people call it
+/// @param name its name in messages
 /// @param before the nodes on which it is active
-/// @param after the same when the plan has been carried out
-/// @param role which it has then
-/// @param healthy it runs then, and has no failure that is still to be recovered
+/// @param after the nodes on which it is active after the plan
+/// @param role its role after the plan
+/// @param healthy it runs after the plan, and has no failure that is still to be recovered
 /// @param disturbed it is stopped or demoted on the way
 public record Outcome(
         String resource,
@@ -27,13 +27,13 @@ public record Outcome(
         Status status) {
     public enum Status {
         HAPPENS,
-        /// It is planned, but waits for what will not happen.
+        /// The change is planned, but waits for something that will not happen.
         NEVER_BEGINS,
-        /// It is part of a plan that was given up.
+        /// The change is part of a plan that was discarded.
         WOULD_HAPPEN
     }
 
-    /// `web migrates live from xen1 to xen2`
+    /// Returns a clause such as `web migrates live from xen1 to xen2`.
     public String clause() {
         return name + " " + ChangeText.predicate(this);
     }
@@ -42,7 +42,7 @@ public record Outcome(
         return change.filter(it -> it.verb() == verb).isPresent();
     }
 
-    /// Whether something should happen to it, and can't.
+    /// Whether a change is due, but can't happen.
     public boolean isStuck() {
         return status == Status.NEVER_BEGINS || change.filter(ResourceChange::blocked).isPresent();
     }

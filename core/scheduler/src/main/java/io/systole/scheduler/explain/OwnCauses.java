@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// The causes that lie in one resource or node: its settings, its failures, its state.
+/// Finds the causes that lie in a single resource or node: its settings, failures and state. A part of [CauseSearch].
 final class OwnCauses {
     private final Situation situation;
     private final Inventory inventory;
@@ -48,7 +48,7 @@ final class OwnCauses {
         this.withoutSecrets = decided::withoutSecrets;
     }
 
-    /// What keeps it from every node, or the cluster from acting on it.
+    /// Returns what keeps the resource off every node, or keeps the cluster from acting on it.
     List<Cause> of(Primitive primitive) {
         String name = primitive.plainName();
         var activity = situation.of(primitive);
@@ -84,7 +84,7 @@ final class OwnCauses {
         return found;
     }
 
-    /// Without fencing, the plan takes what ran on a lost node for stopped.
+    /// Warns that the resource may still run on a lost node. Without fencing, the plan assumes that it has stopped.
     List<Cause> unfenced(Primitive primitive) {
         if (inventory.options().fencingEnabled() || !primitive.isUnique()) return List.of();
         return inventory.nodes().stream()
@@ -105,7 +105,7 @@ final class OwnCauses {
                 .toList();
     }
 
-    /// Present if the node has left the cluster unexpectedly, and has not been fenced since.
+    /// Returns the node's status entry if it has left the cluster unexpectedly, and has not been fenced since.
     static Optional<NodeState> lostState(Situation situation, Node node) {
         return situation.of(node).online()
                 ? Optional.empty()
@@ -139,7 +139,7 @@ final class OwnCauses {
         return found;
     }
 
-    /// Why the cluster leaves it alone, or its group or clone.
+    /// Explains why the resource, or its group or clone, is unmanaged.
     List<Cause> unmanaged(Primitive primitive) {
         var options = inventory.options();
         var why = new ArrayList<Cause>();
@@ -170,7 +170,7 @@ final class OwnCauses {
         return found;
     }
 
-    /// Where a meta-attribute is set; empty if nowhere.
+    /// Returns the cause that says where a meta-attribute is set; empty if it is not set.
     static List<Cause> setting(Resource resource, String name) {
         var owner =
                 resource.lineage().stream()
@@ -189,7 +189,7 @@ final class OwnCauses {
                         .anyMatch(pair -> pair.name().equals(name));
     }
 
-    /// The settings of the clones that it is ordered after, if fewer of their instances have a node than it waits for.
+    /// Returns the settings of the clones that the resource is ordered after, if fewer instances have a node than it waits for.
     List<Cause> tooFewInstances(Primitive then) {
         var found = new ArrayList<Cause>();
         for (Resource first :
@@ -211,7 +211,7 @@ final class OwnCauses {
         return new Reason.Option(name, value).end();
     }
 
-    /// What has to be recovered.
+    /// Returns why the resource needs recovery: it has failed, or is active more than once.
     List<Cause> problems(Primitive primitive) {
         var activity = situation.of(primitive);
         var found = new ArrayList<Cause>();
@@ -279,13 +279,13 @@ final class OwnCauses {
                             + ", or what it needs, is not installed";
         if (entry.exitCode() == ExitCode.NOT_CONFIGURED)
             result = "its agent reports a wrong configuration, which bans it from all nodes";
-        var words = entry.attribute("exit-reason").filter(it -> !it.isBlank()).map(withoutSecrets);
+        var exitReason = entry.attribute("exit-reason").filter(it -> !it.isBlank()).map(withoutSecrets);
         String name = failed.resource().plainName();
         var task = entry.isProbe() ? TaskName.of("probe") : entry.task();
-        return new Reason.Failure(name, failed.node().name(), task, result, words).end();
+        return new Reason.Failure(name, failed.node().name(), task, result, exitReason).end();
     }
 
-    /// The agent of dlm reports that as a wrong configuration, without any words.
+    /// Whether dlm has failed because fencing is disabled. Its agent reports that as a wrong configuration, without a message.
     private boolean lacksFencing(FailedOperation failed) {
         return failed.resource().agent().type().equals("controld")
                 && failed.entry().exitCode() == ExitCode.NOT_CONFIGURED
@@ -331,7 +331,7 @@ final class OwnCauses {
                 .end();
     }
 
-    /// Empty if there is a quorum, or none is needed.
+    /// Reports the loss of quorum; empty if there is quorum, or none is needed.
     List<Cause> quorum() {
         var policy = inventory.options().noQuorum();
         if (situation.quorate() || policy == ClusterOptions.NoQuorum.IGNORE) return List.of();
@@ -345,7 +345,7 @@ final class OwnCauses {
                         .end());
     }
 
-    /// Why the node can't run anything; empty if it can.
+    /// Explains why the node can't run anything; empty if it can.
     List<Cause> unfit(Node node, List<Cause> known) {
         var condition = assignment.of(node);
         if (condition.isUsable()) return List.of();

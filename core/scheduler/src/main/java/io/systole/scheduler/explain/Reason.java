@@ -11,22 +11,23 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// One fact that explains a decision. The names of the records and of their components are those of the JSON form.
+/// One fact that explains a decision of the scheduler, as `systole why` shows it. The names of the records and of their
+/// components are those of the JSON form. Below, "it" is the record's `resource`, and "there" its `node`.
 ///
 /// A new reason is a record here, and a line where [CauseSearch] or one of its parts finds it. The compiler then asks for its
 /// sentence and for its remedies.
 public sealed interface Reason {
-    /// Without its full stop.
+    /// Returns the reason as a sentence, without its full stop.
     default String sentence() {
         return ReasonText.of(this);
     }
 
-    /// As a cause that has these causes.
+    /// Returns this reason as a cause that has these causes.
     default Cause from(List<Cause> causes) {
         return new Cause(this, causes);
     }
 
-    /// As a cause that has none.
+    /// Returns this reason as a leaf of the tree of causes.
     default Cause end() {
         return from(List.of());
     }
@@ -63,7 +64,7 @@ public sealed interface Reason {
     /// A placement strategy is set, and the node has no utilization attributes of these names.
     record NoCapacity(NodeName node, List<String> names) implements Reason {}
 
-    /// @param resource of the agent NodeUtilization, which overwrites a value that is set by hand
+    /// @param resource the resource with the agent NodeUtilization, which overwrites a value that is set by hand
     record CapacityWritten(NodeName node, String name, String value, String resource)
             implements Reason {}
 
@@ -82,7 +83,7 @@ public sealed interface Reason {
     record PartnerThere(String resource, NodeName node, String partner, ResourceLink bond)
             implements Reason {}
 
-    /// What must run with it could not run there.
+    /// The partner must run with it, and could not run there.
     record PartnerBarred(String resource, NodeName node, String partner, ResourceLink bond)
             implements Reason {}
 
@@ -90,7 +91,7 @@ public sealed interface Reason {
 
     record NodeIsFull(String resource, NodeName node, int most) implements Reason {}
 
-    /// What happens to the partner, or can't, passes on to the resource.
+    /// The partner's outcome, or its being blocked, affects the resource.
     record Follows(String resource, Tie tie, Optional<ResourceLink> bond, Outcome partnerOutcome)
             implements Reason {}
 
@@ -115,7 +116,7 @@ public sealed interface Reason {
 
     record Starting(String resource) implements Reason {}
 
-    /// It must not run while its node is unfenced, or can't before.
+    /// It requires unfencing: it must not run while its node is being unfenced, or can't run before.
     record Unfencing(String resource) implements Reason {}
 
     record Removed(String resource) implements Reason {}
@@ -134,27 +135,30 @@ public sealed interface Reason {
     record BlockedByMigration(String resource, NodeName node, NodeName otherNode)
             implements Reason {}
 
+    /// It is unknown where it runs until the probes are back.
     record InDoubt(String resource) implements Reason {}
 
     /// Its migration has timed out, and both hosts report it.
     record StillCopying(String resource, NodeName node, NodeName otherNode, String detail)
             implements Reason {}
 
-    /// It has migrated to a node whose agent can't look for it.
+    /// It has migrated to a node whose agent can't probe for it.
     record UnseenOnTarget(String resource, NodeName node, String detail) implements Reason {}
 
     /// A hypervisor runs it where no agent has found it.
     record Stray(String resource, List<NodeName> nodes, String detail) implements Reason {}
 
-    /// @param detail the agent's words
+    /// Its monitor has failed, and is repeated before the failure counts.
+    ///
+    /// @param detail the agent's message
     record AskedAgain(String resource, NodeName node, String detail) implements Reason {}
 
-    /// @param detail which check has failed, and its words
+    /// @param detail which check has failed, and its message
     record Unhealthy(String resource, NodeName node, String detail) implements Reason {}
 
     /// Its node has left the cluster without stopping it, and was not fenced.
     ///
-    /// @param maintenance because that is in maintenance; otherwise fencing is disabled
+    /// @param maintenance true if the node is in maintenance; otherwise fencing is disabled
     record MayStillRun(String resource, NodeName node, boolean maintenance) implements Reason {}
 
     record ActiveTwice(String resource, List<NodeName> nodes, boolean vm) implements Reason {}
@@ -169,7 +173,7 @@ public sealed interface Reason {
 
     /// It keeps running although its parameters were changed (`on-change=keep`).
     ///
-    /// @param confirmed always false: a change that its host has confirmed decides nothing
+    /// @param confirmed always false, because a change that the host has confirmed causes no decision
     record ChangeKept(String resource, boolean confirmed) implements Reason {}
 
     /// In spite of `on-change=keep`, nothing shows that the new parameters name what runs.
@@ -177,17 +181,17 @@ public sealed interface Reason {
 
     /// Its agent fails with the changed parameters, so it is neither restarted nor migrated.
     ///
-    /// @param detail the agent's words
+    /// @param detail the agent's message
     record ChangeRejected(String resource, String detail) implements Reason {}
 
     /// @param unset only `allow-migrate` is missing
     record NotLive(String resource, String detail, boolean unset) implements Reason {}
 
-    /// It is held on a node, or sent there, lest something be interrupted.
+    /// It is held on a node, or sent there, to avoid an interruption.
     record Kept(String resource, NodeName otherNode, List<String> because, boolean sent)
             implements Reason {}
 
-    /// What a hold prevents.
+    /// The outcome that a hold prevents.
     record Spared(Outcome partnerOutcome) implements Reason {}
 
     /// Its `on-drain` allows a stop and a start.
@@ -201,9 +205,10 @@ public sealed interface Reason {
 
     record NoFenceDevice() implements Reason {}
 
-    /// @param nodes those that are missing
+    /// @param nodes the nodes that are missing
     record NoQuorum(List<NodeName> nodes, String value) implements Reason {
-        /// The way out for one of two hosts, as a sentence. No simulation can show it, because Corosync decides.
+        /// Returns advice for a cluster of two hosts of which one stays down. No simulation can confirm it, because Corosync
+        /// decides.
         public Optional<String> ifHostStaysOff(int hosts) {
             return hosts == 2 && nodes.size() == 1
                     ? Optional.of(
@@ -215,7 +220,7 @@ public sealed interface Reason {
 
     // ---- Preferences.
 
-    /// @param score on the node, bans put aside
+    /// @param score the score on the node, ignoring bans
     record Outweighed(
             String resource,
             NodeName node,
@@ -229,26 +234,26 @@ public sealed interface Reason {
     record Tied(String resource, NodeName node, NodeName otherNode, Score score, TieBreak decidedBy)
             implements Reason {}
 
-    /// Only a preference speaks for the node, and the move would stop the partner, which may be the resource itself.
+    /// Only a preference favours the node, and the move would stop the partner, which may be the resource itself.
     record MerePreference(
             String resource, NodeName node, String partner, List<ScorePart> contributions)
             implements Reason {}
 
-    /// The scores alone don't explain it: it was placed while others, since changed, were in force.
+    /// The final scores don't explain its node: they have changed since it was placed.
     record PlacedEarlier(String resource, NodeName otherNode) implements Reason {}
 
-    /// It has its place there, but can't go there, or stay.
+    /// It is assigned to the node, but can't go there or stay there.
     record Prevented(String resource, NodeName node, List<String> because) implements Reason {}
 
-    /// @param contributions what in the configuration speaks for the node
+    /// @param contributions the constraints that favour the node
     record Stays(String resource, NodeName node, List<ScorePart> contributions, boolean hasChoice)
             implements Reason {}
 
-    /// Constraints speak for the node, and the resource does not go there.
+    /// Constraints favour the node, but the resource does not go there.
     record InVain(String resource, NodeName node, List<ScorePart> contributions)
             implements Reason {}
 
-    /// Constraints speak against the node on which it stays.
+    /// Constraints give negative scores to the node on which it stays.
     ///
     /// @param otherContributions what outweighs them
     record Overruled(
@@ -269,14 +274,16 @@ public sealed interface Reason {
             String resource, NodeName node, String partner, int priority, int otherPriority)
             implements Reason {}
 
-    // ---- What does less than people expect.
+    // ---- Configuration that has less effect than people expect.
 
     record UnknownNode(String constraint, NodeName node) implements Reason {}
 
     record SimilarAttribute(String name) implements Reason {}
 
+    /// Its colocation with a promotable clone names no role, so an unpromoted instance satisfies it.
     record AnyRole(String resource, String partner, ResourceLink bond) implements Reason {}
 
+    /// It is ordered after local storage on another node, but not colocated with it.
     record OnlyOrdered(String resource, String partner, NodeName otherNode) implements Reason {}
 
     record FewFailures(String resource, NodeName node, int migrationThreshold) implements Reason {}
@@ -302,9 +309,9 @@ public sealed interface Reason {
     /// A live migration needs the partner promoted on two nodes at once.
     record PromotedOnce(String resource, String partner, ResourceLink bond) implements Reason {}
 
-    // ---- Where causes end.
+    // ---- Root causes.
 
-    /// @param resource whose meta-attribute it is; none for the defaults of all resources
+    /// @param resource the owner of the meta-attribute; empty for the defaults of all resources
     record Setting(Optional<String> resource, String name, String value) implements Reason {}
 
     /// A setting of a member that contradicts that of its group or clone.
@@ -313,7 +320,7 @@ public sealed interface Reason {
     record Option(String name, String value) implements Reason {}
 
     /// @param value the result
-    /// @param detail the agent's own words
+    /// @param detail the agent's exit reason
     record Failure(
             String resource,
             NodeName node,
@@ -351,7 +358,7 @@ public sealed interface Reason {
             Optional<Instant> until)
             implements Reason {}
 
-    /// @param otherValues those of other nodes, and those that the rule names
+    /// @param otherValues the values on other nodes, and those that the rule names
     record Attribute(
             NodeName node,
             String name,
@@ -360,13 +367,13 @@ public sealed interface Reason {
             Writer writer)
             implements Reason {}
 
-    /// What has probably set a node attribute.
+    /// The program that has probably set a node attribute.
     enum Writer {
         FENCE_HANDLER,
         HEALTH_AGENT,
         NETWORK_AGENT,
         AGENT,
-        /// It is permanent, or set nowhere.
+        /// The attribute is permanent, or set nowhere.
         UNKNOWN
     }
 
@@ -382,7 +389,7 @@ public sealed interface Reason {
 
     record Shortage(String what, int needed, int free) {}
 
-    /// How a resource stands to its partner.
+    /// The kind of constraint between a resource and its partner.
     enum Tie {
         AFTER,
         AFTER_AND_WITH,
@@ -391,7 +398,7 @@ public sealed interface Reason {
         OTHER
     }
 
-    /// What decides between nodes with equal scores.
+    /// The criterion that decides between nodes with equal scores.
     enum TieBreak {
         STAYS,
         ROOM_LOAD_NAME,

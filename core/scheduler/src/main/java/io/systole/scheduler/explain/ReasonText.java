@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Reasons as sentences, without their full stop.
+/// Renders each [Reason] as an English sentence, without its full stop.
 final class ReasonText {
     private ReasonText() {}
 

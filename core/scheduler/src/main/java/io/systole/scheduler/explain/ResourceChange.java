@@ -4,13 +4,13 @@ import io.systole.model.NodeName;
 import io.systole.model.Role;
 import java.util.Optional;
 
-/// What is going to happen to one resource.
+/// The change that a plan makes to one resource, as a line of the [Summary] shows it.
 ///
 /// @param resource its own name, instance number included
 /// @param from     where it is, if that matters
 /// @param to       where it goes, or stays
-/// @param reason   because of what, if anything but its own wish
-/// @param blocked  it should happen, but can't
+/// @param reason   the cause, if it lies outside the resource itself
+/// @param blocked  the change should happen, but can't
 public record ResourceChange(
         Verb verb,
         String resource,
@@ -39,7 +39,7 @@ public record ResourceChange(
             this.word = word;
         }
 
-        /// Whether what runs is interrupted by it.
+        /// Whether this change interrupts a running resource.
         public boolean interrupts() {
             return switch (this) {
                 case STOP, RESTART, RECOVER, MOVE -> true;
@@ -53,7 +53,7 @@ public record ResourceChange(
         }
     }
 
-    /// Where, and in which role: `xen1 -> xen2`.
+    /// Returns the nodes, and the roles if they matter: `xen1 -> xen2`.
     public String details() {
         boolean roleMatters = currentRole.above(Role.STARTED) || nextRole.above(Role.UNPROMOTED);
         if (from.isEmpty()) {
@@ -73,7 +73,7 @@ public record ResourceChange(
         return currentRole + " " + here + " -> " + nextRole + " " + there;
     }
 
-    /// `due to … (blocked)`, or nothing.
+    /// Returns a text such as `due to … (blocked)`, or an empty one.
     public String because() {
         if (reason.isEmpty()) return blocked ? "blocked" : "";
         return "due to " + reason.get() + (blocked ? " (blocked)" : "");

@@ -6,18 +6,18 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Resource;
 import java.util.Optional;
 
-/// What makes two resources stay together, or apart.
+/// The constraint, group or container that ties two resources together or keeps them apart, as explanations name it.
 ///
-/// @param id of the constraint or the group; of what lives in a container, the container's
+/// @param id the id of the constraint, the group or the container
 public record ResourceLink(Kind kind, String id) {
     public enum Kind {
         CONSTRAINT,
         GROUP,
-        /// The one lives in the other, or is its address.
+        /// One resource runs in the other, or is its address.
         CONTAINER
     }
 
-    /// `constraint 'web-with-db'`.
+    /// Returns a text such as `constraint 'web-with-db'`.
     public String describe() {
         return switch (kind) {
             case CONSTRAINT -> "constraint '" + id + "'";
@@ -32,7 +32,7 @@ public record ResourceLink(Kind kind, String id) {
                 .orElseGet(() -> new ResourceLink(Kind.CONTAINER, colocation.primary().id()));
     }
 
-    /// What makes `then` start after `first`.
+    /// Returns the link that makes `then` start after `first`.
     static Optional<ResourceLink> order(Resource first, Resource then, ConstraintIndex index) {
         return group(first, then)
                 .filter(_ -> first.index() < then.index())

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The part of a [CauseSearch] that explains why an instance is promoted on its node, or isn't.
+/// Explains why a clone instance is promoted on its node, or isn't. A part of [CauseSearch].
 final class RoleCauses {
     private final CauseSearch search;
     private final DecidedPlan decided;
@@ -101,7 +101,7 @@ final class RoleCauses {
                 .from(why);
     }
 
-    /// What the agent and the locations for the role say.
+    /// Returns the agent's promotion scores and the locations for the promoted role.
     private List<Cause> scores(Primitive instance, Node node) {
         var found = new ArrayList<Cause>();
         Resource whole = instance.parent().orElse(null) instanceof Group group ? group : instance;
@@ -113,9 +113,9 @@ final class RoleCauses {
         for (var score : reported.isEmpty() ? List.of(score(decided, instance, node)) : reported)
             found.add(score.end());
         for (Location location : decided.index.locations(instance))
-            for (Location.Wish wish : location.wishes()) {
-                if (location.role() != Role.PROMOTED || wish.node() != node) continue;
-                var part = new ScorePart(ScorePart.Kind.LOCATION, location.id(), wish.score());
+            for (Location.Wish nodeScore : location.wishes()) {
+                if (location.role() != Role.PROMOTED || nodeScore.node() != node) continue;
+                var part = new ScorePart(ScorePart.Kind.LOCATION, location.id(), nodeScore.score());
                 found.add(
                         new Reason.PromotionLocation(
                                         instance.top().configuredId(), node.name(), part)

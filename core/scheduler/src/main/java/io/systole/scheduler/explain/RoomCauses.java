@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The part of a [CauseSearch] that explains why a node has no room for a resource.
+/// Explains why a node has too little capacity for a resource. A part of [CauseSearch].
 record RoomCauses(DecidedPlan decided) {
     Cause of(Resource resource, Node node) {
         List<Reason.Shortage> shortages = shortages(resource, node);
@@ -24,7 +24,7 @@ record RoomCauses(DecidedPlan decided) {
         return new Reason.NoRoom(resource.plainName(), node.name(), shortages).from(why);
     }
 
-    /// Present if even the empty node would be too small by the agent's value.
+    /// Returns a cause if an agent has set the node's capacity, and even the empty node would be too small by that value.
     private Optional<Cause> written(Node node, Reason.Shortage shortage) {
         String name = shortage.what();
         int capacity = Utilization.read(node.utilization()).of(name);
@@ -38,7 +38,7 @@ record RoomCauses(DecidedPlan decided) {
                                 .end());
     }
 
-    /// Those that take the room which the resource has had.
+    /// Names the arriving resources that take the capacity which this one has had on the node.
     List<Cause> newcomers(Resource resource, Node node) {
         var found = new ArrayList<Cause>();
         var there = decided.situation.runningOn(node);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// One thing that speaks for a node, or against it.
+/// One part of a resource's score for a node, such as a location or stickiness, as explanations show it.
 ///
 /// @param by     the constraint, partner or attribute that made it; empty where the kind says it all
 /// @param points what it adds to the score; −INFINITY is a ban
@@ -45,13 +45,13 @@ public record ScorePart(Kind kind, String by, Score points) {
         }
     }
 
-    /// `location 'loc1' +100`, `stickiness +1`.
+    /// Returns a text such as `location 'loc1' +100` or `stickiness +1`.
     public String describe() {
         if (isLeftByCommand()) return name();
         return name() + " " + (points.points() > 0 ? "+" : "") + points;
     }
 
-    /// `location 'loc1'`, `stickiness`; what is implied, as `colocation (group members)`.
+    /// Returns a text such as `location 'loc1'` or `stickiness`; for an implied constraint, `colocation (group members)`.
     public String name() {
         if (by.equals(HEALTH)) return "node health";
         if (kind == Kind.PARTNER && by.equals(GROUP)) return "score of a later member of the group";
@@ -82,7 +82,7 @@ public record ScorePart(Kind kind, String by, Score points) {
                 contribution.amount());
     }
 
-    /// The earliest first, equal bans once; what adds nothing is left out.
+    /// Returns the parts of the node's score, the earliest first. Equal bans appear once, and parts of 0 are left out.
     static List<ScorePart> of(NodeScores scores, Node node) {
         var parts = new ArrayList<ScorePart>();
         for (ScoreContribution contribution : scores.contributions(node)) {
@@ -103,7 +103,7 @@ public record ScorePart(Kind kind, String by, Score points) {
         return parts.stream().map(ScorePart::points).reduce(Score.ZERO, Score::plus);
     }
 
-    /// The stickiness that the later members of a group hand on is counted with that of the first.
+    /// Sums up equal parts. The stickiness that the later members of a group pass on is counted with that of the first.
     static List<ScorePart> merged(List<ScorePart> parts) {
         var own = parts.stream().filter(it -> it.kind == Kind.STICKINESS).findFirst();
         var sums = new LinkedHashMap<ScorePart, Score>();
@@ -118,7 +118,7 @@ public record ScorePart(Kind kind, String by, Score points) {
                 .toList();
     }
 
-    /// What constraints say for the node.
+    /// Returns the positive parts that come from configured constraints.
     static List<ScorePart> wishes(NodeScores scores, Node node) {
         var parts = of(scores, node).stream();
         return parts.filter(it -> it.isConstraint() && it.points.points() > 0).toList();

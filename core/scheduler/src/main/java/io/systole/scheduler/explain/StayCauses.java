@@ -8,7 +8,7 @@ import io.systole.scheduler.placement.Assignment;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Why a resource stays on its node, and which preferences for other nodes have no effect.
+/// Explains why a resource stays on its node, and which preferences for other nodes have no effect. A part of [CauseSearch].
 final class StayCauses {
     private final CauseSearch search;
     private final DecidedPlan decided;
@@ -56,7 +56,7 @@ final class StayCauses {
                         new NodeObstacles(search, decided).pull(leader(primitive), wanted, node)));
     }
 
-    /// The nodes for which constraints speak more than for this one.
+    /// Returns a reason for each node that constraints favour over this one.
     List<Reason.InVain> preferredElsewhere(Primitive primitive, Node node) {
         var scores = assignment.scores(leader(primitive));
         Score here = ScorePart.sum(ScorePart.wishes(scores, node));

@@ -21,7 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds the one verb that describes what the plan does to a resource.
+/// Builds the [Summary] of a plan: the nodes that are fenced or shut down, and for each resource the one verb that describes what
+/// happens to it.
 final class Summarizer {
     private final Situation situation;
     private final Assignment assignment;
@@ -83,7 +84,7 @@ final class Summarizer {
         new OfOne(resource, current, assigned).summarize();
     }
 
-    /// A half-done migration that isn't resumed no longer says where the resource is.
+    /// Returns the current node, ignoring a half-done migration that the plan doesn't resume.
     private Optional<Node> whereItIs(Primitive resource) {
         if (!situation.of(resource).isActive()) return Optional.empty();
         boolean resumed = plan.moves().get(resource.index()) instanceof MoveKind.Live;
@@ -92,7 +93,7 @@ final class Summarizer {
                 : situation.currentNodeIgnoringMigration(resource);
     }
 
-    /// The choice for one resource: where it is, where it shall be, and the actions that take it there.
+    /// Chooses the verb for one resource, from its current node, its assigned node, and the actions that take it there.
     private final class OfOne {
         private final Primitive resource;
         private final Optional<Node> current;
@@ -175,7 +176,8 @@ final class Summarizer {
             }
         }
 
-        /// Classically a move is over when others may rely on it; but it has been made when it has arrived.
+        /// Returns the action that ends a migration: the start that others wait for, or with parallel migrations the arrival
+        /// itself.
         private Optional<PlannedAction> endOfMove(Optional<PlannedAction> arrive) {
             return situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
                     ? arrive

@@ -3,7 +3,7 @@ package io.systole.scheduler.explain;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What is going to happen, to nodes and to resources.
+/// The changes that a plan makes to nodes and resources, like the transition summary of `crm_simulate`.
 public record Summary(List<NodeChange> nodes, List<ResourceChange> changes) {
     private static final int VERB_WIDTH = 8;
     private static final int LEAST_WIDTH = 5;
@@ -13,15 +13,14 @@ public record Summary(List<NodeChange> nodes, List<ResourceChange> changes) {
         changes = List.copyOf(changes);
     }
 
-    /// A line each, in columns.
+    /// Returns one line for each change, in columns.
     public List<String> lines() {
         var lines = new ArrayList<String>(nodes.size() + changes.size());
         for (NodeChange change : nodes) change.describe().ifPresent(lines::add);
         int nameWidth = LEAST_WIDTH;
         int detailsWidth = LEAST_WIDTH;
         for (ResourceChange change : changes) {
-            // The columns of `crm_simulate`: a name too long for its column makes it two wider than
-            // itself.
+            // As in `crm_simulate`, a name that is too long makes its column two wider than itself.
             if (change.resource().length() > nameWidth) nameWidth = change.resource().length() + 2;
             detailsWidth = Math.max(detailsWidth, change.details().length());
         }

@@ -3,7 +3,7 @@ package io.systole.scheduler.explain;
 import io.systole.model.NodeName;
 import java.util.List;
 
-/// The answer to "why?": what happens to a resource, and from what that follows.
+/// The answer to `systole why` for one primitive: its outcome in the plan, and the causes.
 public record Why(Outcome outcome, List<Cause> causes) {
     public Why {
         causes = List.copyOf(causes);
@@ -13,17 +13,17 @@ public record Why(Outcome outcome, List<Cause> causes) {
         return outcome.resource();
     }
 
-    /// One sentence.
+    /// Returns the outcome as one sentence.
     public String what() {
         return ChangeText.render(outcome);
     }
 
-    /// Sentences, each followed by its own reasons.
+    /// Returns the causes as sentences, each followed by its own causes.
     public List<String> because() {
         return Cause.sentences(causes);
     }
 
-    /// Tells the instances of a clone apart.
+    /// Whether the resource is on this node before or after the plan. This distinguishes the instances of a clone.
     public boolean concerns(NodeName node) {
         return outcome.before().contains(node) || outcome.after().contains(node);
     }

@@ -4,10 +4,10 @@ import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 
-/// The answer to "why not there?".
+/// The answer to `systole why-not`: whether a resource will run on a given node, and the obstacles if not.
 ///
 /// @param what      what happens to the resource, or where instances are going to be: a sentence; empty if nothing happens
-/// @param obstacles what is in the way; all of it must go. Empty if it runs there, or comes to
+/// @param obstacles the causes that must all be removed; empty if the resource will run there
 public record WhyNot(
         String resource,
         NodeName node,

@@ -1,4 +1,4 @@
-/// What is going to happen, why, and why not otherwise: as values with their sentences, for other modules.
+/// Explains a decision to other modules: what happens, why, and why not otherwise, as records with their sentences.
 ///
 /// Reads the results of all stages and decides nothing.
 @NullMarked

@@ -41,7 +41,7 @@ final class AvailableNodes {
                 && !hasExcludedResource(resource, node);
     }
 
-    /// It could run there if there were room.
+    /// Whether the resource could run on the node if there were room.
     boolean lacksOnlyRoom(Primitive resource, Node node) {
         if (!assignment.isAllowed(resource, node) || !assignment.of(node).isUsable()) return false;
         if (situation.of(resource).unfit().exclude(node)) return false;
@@ -53,13 +53,13 @@ final class AvailableNodes {
         return lacksRoom && !hasExcludedResource(resource, node);
     }
 
-    /// From now on the resource needs capacity on this node, too.
+    /// Counts the resource's utilization on this node in addition to its other nodes.
     void reserve(Primitive resource, Node node) {
         reserved.put(resource, node);
         rooms.clear();
     }
 
-    /// From now on the resource needs capacity on this node only.
+    /// Counts the resource's utilization on this node only.
     void relocate(Primitive resource, Node node) {
         reserve(resource, node);
         relocated.add(resource);

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Keeps VMs off the nodes of their [StartBans]. A VM that runs is banned only if a plan would start it there, because it may still stay
-/// or migrate.
+/// Keeps a VM from starting where its [StartBans] forbid it, because its definition or a disk in it is outdated. A running VM is
+/// banned only if a plan would start it there, because it may still stay or migrate.
 record BannedStarts(Situation situation) {
-    /// For the VMs that run nowhere.
+    /// Returns the bans of the VMs that run nowhere, which depend on no plan.
     List<Holds.Ban> standing() {
         return concerned()
                 .filter(vm ->

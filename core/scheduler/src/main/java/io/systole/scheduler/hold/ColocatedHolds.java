@@ -20,19 +20,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Adds holds for everything that must run with the held resources, and does.
+/// Extends each hold to the resources that run on the same node and must stay together with the held one.
 record ColocatedHolds(RunningResources running) {
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         return new PlanRestrictions(
                 new ColocatedHolds(review.running()).addTo(found.pins()), found.bans());
     }
 
-    List<FixedPlacement> addTo(Collection<? extends FixedPlacement> pins) {
+    List<FixedPlacement> addTo(Collection<? extends FixedPlacement> placements) {
         var all = new LinkedHashMap<Primitive, FixedPlacement>();
-        Deque<FixedPlacement> open = new ArrayDeque<>(pins);
+        Deque<FixedPlacement> open = new ArrayDeque<>(placements);
         while (!open.isEmpty()) {
-            FixedPlacement pin = open.poll();
-            if (all.putIfAbsent(pin.resource(), pin) != null || !(pin instanceof Hold hold))
+            FixedPlacement fixed = open.poll();
+            if (all.putIfAbsent(fixed.resource(), fixed) != null || !(fixed instanceof Hold hold))
                 continue;
             companions(hold)
                     .forEach((partner, rule) -> {
@@ -42,7 +42,8 @@ record ColocatedHolds(RunningResources running) {
         return List.copyOf(all.values());
     }
 
-    /// What must run with a VM that can't move. Clone instances are left out: they stay only if the plan would take them away.
+    /// Returns holds for the resources that must run with a VM that can't move. Clone instances are left out: they are held only
+    /// if the plan would take them away.
     List<Hold> queuedBehind(Primitive vm, MigrationState state) {
         var waiting =
                 new Hold(
@@ -67,7 +68,7 @@ record ColocatedHolds(RunningResources running) {
                 new HoldReason.Accompanies(hold.resource(), rule));
     }
 
-    /// The resources on the same node that must run with it, with the id of the constraint.
+    /// Returns the resources on the same node that must run with the held one, each with the id of the constraint.
     private Map<Primitive, String> companions(Hold hold) {
 
         var companions = new LinkedHashMap<Primitive, String>();

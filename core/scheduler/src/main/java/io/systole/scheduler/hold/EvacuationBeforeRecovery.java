@@ -27,9 +27,9 @@ import java.util.Set;
 /// Lets VMs migrate live before a clone instance that they use on their node is stopped, for example a failed file
 /// system. They go to a node where another instance runs well and stays up.
 ///
-/// Only for VMs that would otherwise stay on the node, and can move alone. After a failed migration a VM avoids that
-/// target for a while. If there is no other target, it is stopped for the recovery, because a broken file system can't
-/// wait forever.
+/// This applies only to VMs that would otherwise stay on the node, and can move alone. After a failed migration a VM avoids that
+/// target for a while. If there is no other target, it is stopped for the recovery, because a broken file system can't wait
+/// forever.
 final class EvacuationBeforeRecovery {
     private final Situation situation;
     private final Assignment assignment;
@@ -53,11 +53,12 @@ final class EvacuationBeforeRecovery {
         return found.withPins(new EvacuationBeforeRecovery(review).moves());
     }
 
-    /// A healthy instance may turn out to be held for another resource. A VM that left it would come back, and leave again.
+    /// Drops the moves away from a healthy instance that turned out to be held for another resource. A VM that left it would come
+    /// back, and leave again.
     static Holds withoutNeedless(Holds holds, Situation situation) {
         var needless = new ArrayList<Primitive>();
-        for (FixedPlacement pin : holds.all())
-            if (pin instanceof DirectedMove(var vm, _, DirectedMove.Avoids(var instance, _))
+        for (FixedPlacement fixed : holds.all())
+            if (fixed instanceof DirectedMove(var vm, _, DirectedMove.Avoids(var instance, _))
                     && !situation.of(instance).failed()
                     && holds.holdOf(instance).isPresent()) needless.add(vm);
         return needless.isEmpty() ? holds : holds.without(needless);

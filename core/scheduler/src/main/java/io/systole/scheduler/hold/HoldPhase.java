@@ -1,8 +1,8 @@
 package io.systole.scheduler.hold;
 
-/// One step in the review of a plan. [HoldPlanner] lists them in their order.
+/// One step in finding the holds and bans that the next plan needs, given the last plan. [HoldPlanner] lists the steps in order.
 interface HoldPhase {
-    /// Returns what the earlier phases have found, and what this one adds.
+    /// Returns the restrictions that the earlier phases have found, plus those of this one.
     PlanRestrictions extend(PlanReview review, PlanRestrictions found);
 
     /// Skips the phase if the earlier ones have found something new, because that may still change what stays.

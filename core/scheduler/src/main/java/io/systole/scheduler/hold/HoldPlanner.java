@@ -8,20 +8,21 @@ import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 
-/// Decides which resources are held on their nodes, so that a new plan interrupts nothing without consent.
+/// Decides which resources are held on their nodes, so that a new plan interrupts nothing without consent. Under `continuity`,
+/// `ReplanningLoop` calls it after each plan and plans again with the result.
 public final class HoldPlanner {
     private static final List<HoldPhase> PHASES =
             List.of(
-                    // What the plan interrupts, and where it must not send a resource.
+                    // The plan's interruptions, and the targets that it must not use.
                     EvacuationBeforeRecovery::extend,
                     UnreadyTargets::extend,
                     UnfitTargets::extend,
                     InterruptionRules::extend,
-                    // What can be judged only when it is known what stays.
+                    // These can be judged only when it is known which resources stay.
                     HoldPhase.ifNothingIsNew(NeededResources::extend),
                     HoldPhase.ifNothingIsNew(DeadlockResolver::extend),
                     HoldPhase.ifNothingIsNew(BannedStarts::extend),
-                    // What follows from the holds.
+                    // The consequences of the holds.
                     ColocatedHolds::extend,
                     PlacementBans::extend);
 
@@ -37,7 +38,7 @@ public final class HoldPlanner {
         this.needs = new Needs(constraints);
     }
 
-    /// The holds that do not depend on a plan.
+    /// Returns the holds that do not depend on a plan.
     public Holds standingHolds() {
         var wanted = new StandingHolds(situation, running).find();
         var bans = new BannedStarts(situation).standing();
@@ -46,7 +47,7 @@ public final class HoldPlanner {
                 : Holds.NONE.with(new ColocatedHolds(running).addTo(wanted), bans);
     }
 
-    /// The present holds, and those that prevent this plan's interruptions without consent.
+    /// Returns the present holds, plus those that prevent this plan's interruptions without consent.
     public Holds extendHolds(ImpactAnalysis analysis) {
         var review = review(analysis);
         var found = PlanRestrictions.NONE;
@@ -55,7 +56,7 @@ public final class HoldPlanner {
                 NodeShutdowns.withoutReleased(found.addedTo(review.holds())), situation);
     }
 
-    /// Alternatives to the present holds, if some of them would keep a node from shutting down forever.
+    /// Returns alternatives to the present holds, if some of them would keep a node from shutting down forever.
     public List<Holds> releaseForShutdown(ImpactAnalysis analysis) {
         return new NodeShutdowns(situation).releaseStuck(analysis.assignment().holds(), analysis);
     }

@@ -3,8 +3,9 @@ package io.systole.scheduler.hold;
 import io.systole.scheduler.outage.Interruption;
 import java.util.Optional;
 
-/// Prevents interruptions of one kind. [InterruptionRules] asks the rules one after another, until one applies.
+/// A rule that prevents one kind of interruption in the next plan, usually by holding a resource on its node. [InterruptionRules]
+/// tries the rules one after another, until one applies.
 interface HoldRule {
-    /// Empty if the interruption is of another kind.
+    /// Returns the restrictions that prevent the interruption; empty if this rule does not apply.
     Optional<PlanRestrictions> prevent(Interruption interruption);
 }

@@ -9,8 +9,8 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.BanReason;
 import java.util.Optional;
 
-/// Refuses a target where a cloned group that the resource must run with lacks a member. For placement, the first
-/// member stands for all.
+/// Rejects a target node on which a cloned group that the resource must run with lacks a member. Placement misses that, because
+/// there the first member stands for all.
 record IncompleteInstance(Assignment assignment, Needs needs) implements TargetRule {
     @Override
     public Optional<BanReason> refuses(Primitive resource, Node target) {

@@ -4,26 +4,26 @@ import io.systole.scheduler.outage.Interruption;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Prevents each interruption by the first [HoldRule] that applies to it.
+/// Prevents each interruption in a plan by the first [HoldRule] that applies to it.
 final class InterruptionRules {
     private InterruptionRules() {}
 
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var rules = rules(review);
-        var pins = new ArrayList<>(found.pins());
+        var placements = new ArrayList<>(found.pins());
         var bans = new ArrayList<>(found.bans());
         for (Interruption interruption : review.analysis().interruptions())
             rules.stream()
                     .flatMap(rule -> rule.prevent(interruption).stream())
                     .findFirst()
-                    .ifPresent(prevention -> {
-                        pins.addAll(prevention.pins());
-                        bans.addAll(prevention.bans());
+                    .ifPresent(restrictions -> {
+                        placements.addAll(restrictions.pins());
+                        bans.addAll(restrictions.bans());
                     });
-        return new PlanRestrictions(pins, bans);
+        return new PlanRestrictions(placements, bans);
     }
 
-    /// In the order in which they are asked.
+    /// Returns the rules in the order in which they are tried.
     private static List<HoldRule> rules(PlanReview review) {
         var nodes = new AvailableNodes(review);
         return List.of(

@@ -11,7 +11,8 @@ import io.systole.scheduler.plan.PlannedInput;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Refuses a target where what the VM needs starts only after a fencing that waits for the VM's migration.
+/// Rejects a migration target on which a resource that the VM needs starts only after a fencing, while that fencing waits for the
+/// VM's migration.
 record LateDependency(ImpactAnalysis analysis, Needs needs) implements TargetRule {
     @Override
     public Optional<BanReason> refuses(Primitive vm, Node target) {

@@ -33,10 +33,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Holds what a plan would take away from a resource that keeps running.
+/// Holds the resources that a plan would stop or demote although another resource keeps running and needs them.
 ///
-/// Asks only whether the plan leaves the resource where it is, and never why: it may wait for another attempt to migrate,
-/// be looked for, held, blocked or unmanaged.
+/// It matters only whether the plan leaves the dependant where it is, not why: the dependant may wait for another attempt to
+/// migrate, or be in doubt, held, blocked or unmanaged.
 final class NeededResources {
     private final PlanReview review;
     private final Situation situation;
@@ -85,7 +85,7 @@ final class NeededResources {
         return List.copyOf(found.values());
     }
 
-    /// Without an instance on the node that it leaves, it uses another one while it migrates.
+    /// Holds the instance on another node that a migrating resource uses, if there is none on the node that it leaves.
     private void holdInstancesElsewhere(Primitive user) {
         Node source = situation.currentNode(user).orElseThrow();
         for (Need need : needs.of(user))
@@ -95,7 +95,7 @@ final class NeededResources {
                         hold(lost, user, review.assignment().node(user).orElse(source));
     }
 
-    /// The nodes on which it runs or may run, and which the plan does not take it off.
+    /// Returns the nodes on which the resource runs or may run, and which the plan does not take it off.
     private Set<Node> remainsOn(Primitive user) {
         var activity = situation.of(user);
         var nodes = new LinkedHashSet<>(activity.active());
@@ -142,7 +142,7 @@ final class NeededResources {
                 .stream();
     }
 
-    /// If any instance is enough, one is needed only if none would last.
+    /// Returns the instances that the node needs. If any instance is enough, one is needed only if none would stay up.
     private Stream<Primitive> inUse(List<Primitive> instances, Node node, Need need) {
         var used = serving.among(instances, List.of(node));
         if (used.isLocal()) return used.instances().stream();
@@ -153,7 +153,8 @@ final class NeededResources {
                 .limit(noneLasts ? 1 : 0);
     }
 
-    /// As many as the minimum would lack. If more than the minimum run afterwards, they move one after another.
+    /// Returns as many resources as the ordering's minimum would lack. If more than the minimum run afterwards, they move one
+    /// after another.
     private List<Resource> lostOf(Ordering.AtLeast ordering) {
         var leaving = new ArrayList<Resource>();
         int lacking = ordering.minimum();
@@ -179,7 +180,7 @@ final class NeededResources {
         return resource instanceof Group group && !up.containsAll(group.members());
     }
 
-    /// A hold there does not last.
+    /// Whether the resource runs on a node that shuts down, where a hold does not last.
     private boolean isOnLeavingNode(Resource resource) {
         return situation.of(resource).active().stream()
                 .anyMatch(node -> situation.of(node).shuttingDown());
@@ -210,7 +211,7 @@ final class NeededResources {
         return actions.getOrDefault(resource, List.of()).stream().anyMatch(it -> it.is(task));
     }
 
-    /// Whether it has to stop for the recovery of something beneath it.
+    /// Whether the resource has to stop for the recovery of one that it depends on.
     private boolean runsOnFailed(Primitive resource, Set<Primitive> seen) {
         if (situation.of(resource).failed()) return true;
         if (!seen.add(resource)) return false;
@@ -221,7 +222,7 @@ final class NeededResources {
                 .anyMatch(it -> situation.of(it).active().contains(node) && runsOnFailed(it, seen));
     }
 
-    /// If holding it on its node was not enough, the next hold also exempts it from orderings.
+    /// Holds a needed resource. If keeping it on its node was not enough, the next hold also exempts it from orderings.
     private void hold(Primitive needed, Primitive user, Node node) {
         if (!review.running().isHealthy(needed) || review.running().mustStop(needed)) return;
         if (runsOnFailed(needed, new HashSet<>())) return;

@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Nodes that shut down: nothing may keep them from it forever.
+/// Releases the holds that would keep a node from shutting down forever.
 ///
-/// Whatever ends by itself is waited for: unfinished migrations and starts, the pause after a failed migration, and
-/// answers about where a resource runs.
+/// A shutdown still waits for whatever ends by itself: unfinished migrations and starts, the pause after a failed migration, and
+/// probes that show where a resource runs.
 record NodeShutdowns(Situation situation) {
-    /// The holds, without those of resources that would stay on such a node although there is nothing to wait for; for
-    /// example two VMs that would have to swap places. In the first result they are stopped there, and the next plan starts them
-    /// where it can. In the second they may move at once. There is none if nothing is stuck.
+    /// Returns two alternative sets of holds, or none if nothing is stuck. Both release the resources that would stay on a node
+    /// that shuts down although there is nothing to wait for; for example two VMs that would have to swap places. In the first
+    /// set they are stopped there, and the next plan starts them where it can. In the second they may move at once.
     List<Holds> releaseStuck(Holds holds, ImpactAnalysis analysis) {
         var stuck = new ArrayList<Primitive>();
         Set<PlannedAction> possible = null;
@@ -49,7 +49,7 @@ record NodeShutdowns(Situation situation) {
                 .toList();
     }
 
-    /// What has been released is not held again.
+    /// Removes the holds of resources that were released for a shutdown, so that they are not held again.
     static Holds withoutReleased(Holds holds) {
         return holds.without(
                 holds.bans().stream()
@@ -58,7 +58,7 @@ record NodeShutdowns(Situation situation) {
                         .toList());
     }
 
-    /// That ends at the deadline of the shutdown.
+    /// Whether a VM is held on the node because no fit host can take it. That ends at the deadline of the shutdown.
     private static boolean awaitsFitHost(Node node, Holds holds) {
         return holds.inPlace().stream()
                 .anyMatch(it -> it.node() == node && it.reason() instanceof HoldReason.NoFitHost);
@@ -84,8 +84,8 @@ record NodeShutdowns(Situation situation) {
         return false;
     }
 
-    /// Whether something may change that lets the resources of the node leave live. A VM elsewhere that is blocked or has used up its
-    /// attempts does not count.
+    /// Whether something may change that lets the resources of the node leave live. A VM elsewhere that is blocked or has used up
+    /// its attempts does not count.
     private boolean isWorthWaitingFor(Node node) {
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive)) continue;

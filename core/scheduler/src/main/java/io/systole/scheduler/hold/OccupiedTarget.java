@@ -9,7 +9,8 @@ import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
 
-/// Refuses a target for an evacuation if room is made there only after the fencing, as by a clone with notifications.
+/// Rejects a target for a VM that must leave its host before a fencing, if room is made there only after the fencing, as by a
+/// clone with notifications.
 final class OccupiedTarget implements TargetRule {
     private final Situation situation;
     private final List<Deadlock.Conflict> conflicts;

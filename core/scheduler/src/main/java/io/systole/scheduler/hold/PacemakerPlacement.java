@@ -27,7 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Turns the placement of the policy `pacemaker` into pins for further candidates.
+/// Turns the placement of the policy `pacemaker` into fixed placements for further candidate plans, so that `continuity` can
+/// avoid the losses that Pacemaker would avoid.
 ///
 /// Only the nodes are taken over. Facts, actions and orders are always those of `continuity`: Pacemaker's graph has no notes in
 /// its step numbers, and restarts a VM after a failed migration.
@@ -39,7 +40,8 @@ public final class PacemakerPlacement {
     /// Pacemaker's node, if any, for each resource that is free to be placed.
     private final Map<Primitive, Optional<Node>> nodes = new LinkedHashMap<>();
 
-    /// @param pacemakers has resources and nodes of its own, because each policy reads the CIB
+    /// @param pacemakers the assignment under `pacemaker`, with its own resource and node objects, because each policy reads the
+    ///     CIB
     /// @param first      the plan of `continuity` with only the standing holds
     public PacemakerPlacement(Assignment pacemakers, ImpactAnalysis first) {
         this.situation = first.situation();
@@ -115,8 +117,8 @@ public final class PacemakerPlacement {
                 .toList();
     }
 
-    /// Pins for ever more resources: those that Pacemaker spares, with their partners; all that it keeps running; its whole
-    /// placement. There are none if it spares none.
+    /// Returns up to three sets of fixed placements, each larger than the last: the resources that Pacemaker spares, with their
+    /// partners; all that it keeps running; its whole placement. Empty if it spares none.
     public List<Holds> candidates(ImpactAnalysis best, PlanCost cost) {
         List<Primitive> spared = spared(best, cost);
         if (spared.isEmpty()) return List.of();
@@ -126,7 +128,7 @@ public final class PacemakerPlacement {
         Holds all =
                 pinned(running, nodes.keySet().stream(), purpose)
                         .with(List.of(), displaced(purpose));
-        // A drain is no emergency: what waits on a node on standby need not take part.
+        // A drain is no emergency: resources held on a node on standby may stay there.
         var waiting =
                 best.assignment().holds().inPlace().stream()
                         .filter(it -> situation.of(it.node()).standby())
@@ -156,7 +158,8 @@ public final class PacemakerPlacement {
                         .isPresent();
     }
 
-    /// Adds what they must run with, of a clone only the instance on the same node, and what they must avoid.
+    /// Adds the resources that these must run with (of a clone only the instance on the same node), and those that they must
+    /// avoid.
     private Set<Primitive> withPrimaries(List<Primitive> resources) {
         var found = new LinkedHashSet<Primitive>();
         var open = new ArrayDeque<>(resources);
@@ -175,13 +178,14 @@ public final class PacemakerPlacement {
     }
 
     private Holds pinned(Holds holds, Stream<Primitive> resources, DirectedMove.Purpose purpose) {
-        var pins =
+        var moves =
                 resources.flatMap(
                         it -> target(it).map(node -> new DirectedMove(it, node, purpose)).stream());
-        return holds.with(pins.toList(), List.of());
+        return holds.with(moves.toList(), List.of());
     }
 
-    /// What Pacemaker stops leaves its node, and may still find another. What it leaves down gets none.
+    /// Bans a resource that Pacemaker stops from its node, so that it may still find another, and one that Pacemaker leaves down
+    /// from all nodes.
     private List<Holds.Ban> displaced(DirectedMove.Spares purpose) {
         var bans = new ArrayList<Holds.Ban>();
         for (Primitive resource : nodes.keySet())

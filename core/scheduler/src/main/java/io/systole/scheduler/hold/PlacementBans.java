@@ -13,7 +13,7 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Finds nodes that other resources must avoid because of held ones.
+/// Adds the bans that follow from holds and colocations: other resources must avoid the node of a held one, or start only there.
 record PlacementBans(Situation situation, Assignment assignment, RunningResources running) {
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var bans = new PlacementBans(review.situation(), review.assignment(), review.running());
@@ -31,7 +31,7 @@ record PlacementBans(Situation situation, Assignment assignment, RunningResource
         return bans;
     }
 
-    /// Resources that must not run with the held one, and would move to its node.
+    /// Bans the resources that must not run with the held one, and would move to its node.
     private void keepOff(Colocation colocation, FixedPlacement hold, List<Holds.Ban> bans) {
         for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
             if (end.includes(hold.resource())) continue;
@@ -47,7 +47,7 @@ record PlacementBans(Situation situation, Assignment assignment, RunningResource
         }
     }
 
-    /// The held resource must run with another, which is down and would start on another node, although it could start
+    /// Whether the held resource must run with another, which is down and would start on another node although it could start
     /// here.
     private boolean isStartedElsewhere(Colocation colocation, FixedPlacement hold) {
         return colocation.score().isInfinity()

@@ -5,12 +5,12 @@ import io.systole.scheduler.placement.Holds;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What the next plan has to respect.
+/// The fixed placements (`pins`) and bans that the [HoldPhase]s collect for the next plan.
 record PlanRestrictions(List<FixedPlacement> pins, List<Holds.Ban> bans) {
     static final PlanRestrictions NONE = new PlanRestrictions(List.of(), List.of());
 
-    static PlanRestrictions by(FixedPlacement pin) {
-        return NONE.withPins(List.of(pin));
+    static PlanRestrictions by(FixedPlacement fixed) {
+        return NONE.withPins(List.of(fixed));
     }
 
     static PlanRestrictions by(Holds.Ban ban) {

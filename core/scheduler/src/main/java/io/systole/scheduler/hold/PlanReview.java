@@ -8,7 +8,7 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.situation.Situation;
 
-/// What a [HoldPhase] may see: a plan, and what it would interrupt.
+/// The input of a [HoldPhase]: the last plan with its interruptions, and the facts about the cluster.
 record PlanReview(
         Situation situation,
         ConstraintIndex constraints,

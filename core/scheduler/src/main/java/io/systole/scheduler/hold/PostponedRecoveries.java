@@ -15,16 +15,19 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// A half-done migration is finished before anything is stopped beneath it on the target. What has failed there can't be
-/// held, so its recovery is left to the next transition, in which the resource can leave or stop first. So is the restart
-/// of a dependency whose definition has changed or that is active twice, on any node.
+/// Finds the stops and demotions that must wait for a later transition, because a resource that depends on them can't stop or
+/// leave now.
 ///
-/// A recovery also waits for a resource that the cluster manages but can't stop now: it is being looked for, or one of its
+/// A half-done migration is finished before any dependency is stopped on the target. A failed dependency can't be held, so its
+/// recovery is left to the next transition, in which the resource can leave or stop first. So is the restart of a dependency
+/// whose definition has changed or that is active twice, on any node.
+///
+/// A recovery also waits for a resource that the cluster manages but can't stop now: its location is in doubt, or one of its
 /// dependants is blocked.
 public final class PostponedRecoveries {
     private PostponedRecoveries() {}
 
-    /// The stops and demotions, with all that waits for them.
+    /// Returns the stops and demotions, with all actions that wait for them.
     public static Set<PlannedAction> of(
             Situation situation,
             Constraints constraints,

@@ -33,7 +33,7 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
                 .map(it -> new PlanRestrictions(it, List.of()));
     }
 
-    /// For those that are down, and lack nothing else. The highest priority comes first.
+    /// Returns the moves that make room for resources which are down and lack nothing else. The highest priority comes first.
     List<FixedPlacement> forStopped() {
         var holds = new ArrayList<FixedPlacement>();
         if (review.situation().inventory().options().placement()
@@ -102,7 +102,7 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
                 .findFirst();
     }
 
-    /// It is pinned to its node, or would want to go back.
+    /// Whether the resource is pinned to its node, or would move back by its scores.
     private boolean isBound(Primitive other, Node home, Node third) {
         var scores = review.assignment().scores(other);
         long stickiness = Math.max(0, other.options().stickiness());
@@ -120,7 +120,8 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
                 && isFree(other);
     }
 
-    /// With fewer instances than nodes, or if they need room themselves, the next plan may have them elsewhere.
+    /// Whether this is a clone that can run on every node. With fewer instances than nodes, or if they need room themselves, the
+    /// next plan may have them elsewhere.
     private boolean isEverywhere(Resource resource) {
         return resource instanceof Clone clone
                 && clone.primitives().stream().allMatch(it -> it.utilization().isEmpty())
@@ -130,7 +131,7 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
                                 .count();
     }
 
-    /// It need not run with others than clones, and has no hold yet.
+    /// Whether the resource must run with nothing but clones, and has no fixed placement yet.
     private boolean isFree(Primitive resource) {
         if (resource.parent().isPresent()) return false;
         if (review.assignment().holds().of(resource).isPresent() || nodes.isRelocated(resource))

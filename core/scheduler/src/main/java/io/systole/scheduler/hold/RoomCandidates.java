@@ -14,7 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The pins and bans with which further candidates begin, when a plan leaves a resource without room.
+/// Proposes fixed placements and bans for alternative plans, when a plan leaves a resource without enough capacity.
+/// `ReplanningLoop` plans with each proposal, and keeps it if that costs less.
 public final class RoomCandidates {
     private final HoldPlanner planner;
 
@@ -22,14 +23,15 @@ public final class RoomCandidates {
         this.planner = planner;
     }
 
-    /// The present holds, and those that make room for VMs that are down.
+    /// Returns the present holds, plus the moves that make room for VMs that are down.
     public Holds withRoomForStopped(ImpactAnalysis analysis) {
         var review = planner.review(analysis);
         var nodes = new AvailableNodes(review);
         return review.holds().with(new RoomByMigration(review, nodes).forStopped(), List.of());
     }
 
-    /// The present holds. If a service would be left stopped because others take its room, also pins for it and for all that stay.
+    /// Returns the present holds. If a service would be left stopped because others take its room, also fixes it and all
+    /// resources that stay on their nodes.
     public Holds withRoomKept(ImpactAnalysis analysis) {
         var assignment = analysis.assignment();
         var review = planner.review(analysis);
@@ -43,18 +45,18 @@ public final class RoomCandidates {
                         .toList();
         if (crowdedOut.isEmpty()) return assignment.holds();
         var purpose = new DirectedMove.Spares(crowdedOut.getFirst(), true);
-        var pins = new ArrayList<FixedPlacement>();
+        var placements = new ArrayList<FixedPlacement>();
         for (Node node : situation.inventory().nodes())
             for (Primitive it : situation.runningOn(node))
                 if (review.running().canBeHeld(it)
                         && !review.running().settlesMigration(it)
                         && (crowdedOut.contains(it)
                                 || assignment.node(it).equals(Optional.of(node))))
-                    pins.add(new DirectedMove(it, node, purpose));
-        return assignment.holds().with(pins, List.of());
+                    placements.add(new DirectedMove(it, node, purpose));
+        return assignment.holds().with(placements, List.of());
     }
 
-    /// The present holds, and bans for what has been given room although it can't start.
+    /// Returns the present holds, plus bans for the resources that were given room although they can't start.
     public Holds withUnusedRoomFreed(ImpactAnalysis analysis) {
         var situation = analysis.situation();
         var bans = new ArrayList<Holds.Ban>();

@@ -17,16 +17,17 @@ import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the rules of this package ask of a running resource: whether and where it can be held, and what it is colocated with.
+/// Answers the queries that hold rules have about a running resource: whether and where it can be held, and what it is colocated
+/// with.
 record RunningResources(Situation situation, Constraints constraints) {
-    /// It is healthy, and meant to run.
+    /// Whether the resource is healthy, and meant to run.
     boolean canBeHeld(Primitive resource) {
         return isHealthy(resource)
                 && resource.targetRole() != Role.STOPPED
                 && !resource.isRemoved();
     }
 
-    /// It has not failed, runs on one node or migrates to another, and is managed.
+    /// Whether the resource has not failed, runs on one node or migrates to another, and is managed.
     boolean isHealthy(Primitive resource) {
         ResourceActivity activity = situation.of(resource);
         boolean isSomewhere = activity.active().size() == 1 || activity.halfDone().isPresent();
@@ -48,19 +49,21 @@ record RunningResources(Situation situation, Constraints constraints) {
                         .anyMatch(it -> situation.of(it).failed() && !situation.of(it).blocked());
     }
 
-    /// Without quorum or its ticket it may be started elsewhere at any moment, so no other resource can keep it up.
+    /// Whether the resource lacks quorum or its ticket. Then it may be started elsewhere at any moment, so it can't be held for
+    /// another.
     boolean mustStop(Primitive resource) {
 
         return constraints.lacksTicket(resource)
                 || (!situation.quorate() && situation.inventory().options().stopsWithoutQuorum());
     }
 
-    /// What runs in the container of a bundle stays when the container does.
+    /// A resource in the container of a bundle stays when the container does.
     private static boolean isInContainer(Primitive resource) {
         return resource.isBundled() && resource.launcher().isPresent() && !resource.isConnection();
     }
 
-    /// The node on which it can be held. During a migration that is the target, because the migration is completed first.
+    /// Returns the node on which the resource can be held. During a migration that is the target, because the migration is
+    /// completed first.
     Node node(Primitive resource) {
         var activity = situation.of(resource);
         return activity.halfDone()
@@ -68,12 +71,12 @@ record RunningResources(Situation situation, Constraints constraints) {
                 .orElseGet(() -> activity.active().getFirst());
     }
 
-    /// Its own migration decides where it must be.
+    /// Whether the resource's own migration decides where it must be.
     boolean settlesMigration(Primitive resource) {
         return situation.of(resource).migrations().decidesNode();
     }
 
-    /// It is placed on the node on which it runs, and could be pinned there.
+    /// Whether the resource is placed on the node on which it runs, and could be fixed there.
     boolean staysOn(Primitive resource, Node node, Assignment assignment) {
         return canBeHeld(resource)
                 && !settlesMigration(resource)

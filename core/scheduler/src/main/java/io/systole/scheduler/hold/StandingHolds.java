@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Holds that do not depend on a plan:
+/// Finds the holds that apply before the first plan is made:
 ///
 /// - Resources on a drained node that have `on-drain=stay`, or whose migration was cancelled.
 /// - VMs whose agent may reject their changed parameters: they could neither migrate nor start.
@@ -75,7 +75,7 @@ record StandingHolds(Situation situation, RunningResources running) {
         return running.canBeHeld(resource) && !situation.of(running.node(resource)).shuttingDown();
     }
 
-    /// Two nodes must not wait for each other's fencing. The first of them goes without waiting.
+    /// Whether two nodes could wait for each other's fencing. Then the first of them is fenced without waiting.
     private boolean mayWaitInACircle(Primitive resource) {
         Node node = running.node(resource);
         return situation.of(resource).migrations().leftovers().stream()
@@ -94,7 +94,7 @@ record StandingHolds(Situation situation, RunningResources running) {
                 && situation.of(activity.active().getFirst()).isBeingEvacuated();
     }
 
-    /// It migrates to a node that is to be emptied and fenced. It must arrive there before it can leave.
+    /// Whether the resource migrates to a node that is to be evacuated and fenced. It must arrive there before it can leave.
     private boolean isArriving(Primitive resource) {
         var activity = situation.of(resource);
         return resource.isMigratable()

@@ -6,7 +6,7 @@ import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
 import java.util.Optional;
 
-/// Prevents that a dependency breaks off a half-done migration. The VM already runs on the target, so a stop on the source
+/// Holds a VM whose half-done migration a dependency would break off. The VM already runs on the target, so a stop on the source
 /// would only lose track of it. The migration is finished, and the next plan deals with the dependency.
 record StopBeforeArrival(PlanReview review) implements HoldRule {
     @Override

@@ -10,8 +10,8 @@ import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.situation.ResourceActivity;
 import java.util.Optional;
 
-/// Prevents that a resource is stopped because its node shuts down, while it can still leave live: after an unfinished
-/// migration, or after the pause that follows a failed one.
+/// Holds a resource that would be stopped because its node shuts down, if it can still leave live: after an unfinished migration,
+/// or after the pause that follows a failed one.
 record StopDuringShutdown(PlanReview review) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
@@ -37,7 +37,8 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
                 .filter(_ -> isRearranged && !review.holds().keepsRunning(resource));
     }
 
-    /// An earlier migration must be completed first, its changed parameters are being checked, or all other nodes are avoided for a while after a failed one.
+    /// Returns why the resource can't leave yet: an earlier migration must be completed first, its changed parameters are being
+    /// checked, or all other nodes are avoided for a while after a failed migration.
     private static Optional<HoldReason> reasonToWait(ResourceActivity activity) {
         if (activity.requiredNode().isPresent())
             return Optional.of(new HoldReason.Migration(activity.migration()));

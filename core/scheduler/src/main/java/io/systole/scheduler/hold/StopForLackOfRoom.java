@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Prevents that a resource is stopped because no node has room for it. It stays, and the reason names the node that lacks least.
+/// Holds a resource that would be stopped because no node has enough capacity for it. The reason names the node that lacks least.
 record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
@@ -36,7 +36,8 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                                                 : List.of()));
     }
 
-    /// If a hold there has only passed the loss on, all that stay are pinned. One at a time, they would use up the rounds.
+    /// Fixes all resources that stay on the node, if a hold there has only passed the loss on to another. Holding them one at a
+    /// time would use up the rounds.
     private List<DirectedMove> neighbours(Primitive resource, Node node) {
         boolean isRepeated =
                 review.holds().inPlace().stream()
@@ -52,7 +53,8 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                 .toList();
     }
 
-    /// A drain is no emergency. A service that it stops would be down in the next transition, and could displace a lower priority.
+    /// Whether a service that a drain stops would be down in the next transition, and could then displace a lower priority. A
+    /// drain is no emergency, so it must not cause that.
     private boolean wouldDisplaceOnceDown(Primitive service, Node from) {
         var situation = review.situation();
         return situation.of(from).isDrained()

@@ -48,7 +48,7 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
                 review.running().hold(resource, strength, new HoldReason.Spares(resource)));
     }
 
-    /// The resource uses the replica of a bundle on its own node, and this is one on another node.
+    /// Whether the resource uses the replica of a bundle on its own node, and the root is one on another node.
     private boolean isAnotherReplica(Primitive root, Primitive resource) {
         var running = review.running();
         if (!(root.topIncludingBundle() instanceof Bundle bundle) || !running.canBeHeld(resource))

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /// Gives each target its turn when the migrations of a VM that must leave keep failing. By its scores alone the VM would try the
-/// same one for ever.
+/// same target forever.
 public final class TargetRotation {
     private TargetRotation() {}
 
-    /// For each VM that is sent to a target which has failed before, while another node has waited longer: bans from that target and
-    /// from those that have waited less.
+    /// Returns bans for each VM that is sent to a target which has failed before, while another node has waited longer. The VM is
+    /// banned from that target and from those that have waited less.
     public static List<Holds.Ban> bans(ImpactAnalysis analysis) {
         var bans = new ArrayList<Holds.Ban>();
         for (PlannedAction action : analysis.plan().chosen())
@@ -62,7 +62,7 @@ public final class TargetRotation {
                 : List.of();
     }
 
-    /// The bans of the VMs that still migrate in the plan with these bans.
+    /// Returns the bans of those VMs that still migrate in the plan that was made with these bans.
     public static List<Holds.Ban> usefulIn(ImpactAnalysis analysis, List<Holds.Ban> bans) {
         List<Primitive> migrating = analysis.migrating();
         return bans.stream().filter(it -> migrating.contains(it.resource())).toList();

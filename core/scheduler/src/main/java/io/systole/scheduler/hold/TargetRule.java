@@ -5,7 +5,9 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.BanReason;
 import java.util.Optional;
 
-/// Finds one kind of reason why the node that a plan has chosen for a resource is not ready for it.
+/// A rule that rejects the node which a plan has chosen for a start or migration, if the node is not ready for it.
+/// [UnreadyTargets] turns rejections into bans for the next plan.
 interface TargetRule {
+    /// Returns why the resource must not go to the target; empty if this rule does not object.
     Optional<BanReason> refuses(Primitive resource, Node target);
 }

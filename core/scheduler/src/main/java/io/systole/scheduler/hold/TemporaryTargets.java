@@ -9,8 +9,7 @@ import java.util.Optional;
 
 /// Finds a third node on which a VM can wait until its target is free, so that others need not wait for it.
 ///
-/// Only for a VM that migrates live and has no mandatory colocation, and never a node with a resource it must not run
-/// with.
+/// The VM must migrate live and have no mandatory colocation. A node with a resource that it must not run with is never chosen.
 record TemporaryTargets(PlanReview review, AvailableNodes nodes) {
     Optional<DirectedMove> of(Primitive resource) {
         var plan = review.analysis().plan();

@@ -7,12 +7,12 @@ import io.systole.scheduler.plan.PlannedAction;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Bans each resource that starts or migrates from its target, if a [TargetRule] refuses that.
+/// Bans a resource from the node where a plan starts it or migrates it to, if a [TargetRule] rejects that node.
 final class UnreadyTargets {
     private UnreadyTargets() {}
 
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
-        List<TargetRule> checks =
+        List<TargetRule> rules =
                 List.of(
                         new IncompleteInstance(review.assignment(), review.needs()),
                         new LateDependency(review.analysis(), review.needs()),
@@ -24,8 +24,8 @@ final class UnreadyTargets {
             var target = action.primitive().flatMap(review.assignment()::node);
             if (target.isEmpty()) continue;
             Primitive resource = action.primitive().orElseThrow();
-            for (TargetRule check : checks)
-                check.refuses(resource, target.get())
+            for (TargetRule rule : rules)
+                rule.refuses(resource, target.get())
                         .ifPresent(
                                 reason -> bans.add(new Holds.Ban(resource, target.get(), reason)));
         }

@@ -8,8 +8,8 @@ import io.systole.scheduler.need.Need;
 import io.systole.scheduler.placement.BanReason;
 import java.util.Optional;
 
-/// Refuses a target where an instance that the resource is ordered after has failed, and can't be stopped for now. The next plan
-/// would stop the resource for that recovery.
+/// Rejects a target node on which a clone instance that the resource is ordered after has failed, and can't be stopped for now.
+/// The next plan would stop the resource for that recovery.
 record UnrecoveredInstance(PlanReview review) implements TargetRule {
     @Override
     public Optional<BanReason> refuses(Primitive resource, Node target) {

@@ -1,6 +1,6 @@
-/// Finds what must be held where it runs, so that nothing is interrupted without consent.
+/// Finds the resources that must be held where they run, so that nothing is interrupted without consent.
 ///
-/// Reads a settled plan and its impact. The next plan gets the holds as input.
+/// Reads a finished plan and its impact. The next plan gets the holds as input.
 @NullMarked
 package io.systole.scheduler.hold;
 

@@ -7,11 +7,11 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 
-/// A resource that another one needs while it runs. Of a clone it needs the instance on its node.
+/// A resource that another one requires in order to keep running. If it is a clone, the instance on the same node is required.
 ///
 /// @param constraint   the id of the ordering, colocation or group
 /// @param promoted     the needed resource must be promoted
-/// @param whenPromoted it is needed only while the other one is promoted
+/// @param whenPromoted it is needed only while the dependant is promoted
 public record Need(
         Resource resource, Kind kind, String constraint, boolean promoted, boolean whenPromoted) {
     public enum Kind {
@@ -19,12 +19,12 @@ public record Need(
         COLOCATION
     }
 
-    /// Whether a boot of the needed resource restarts the other one.
+    /// Whether a boot of the needed resource restarts the dependant.
     public boolean restartsAfterBoot() {
         return kind == Kind.ORDERING && !promoted && !whenPromoted && !(resource instanceof Bundle);
     }
 
-    /// The parts that have to boot before it is up. A clone is up while any instance runs.
+    /// Returns the primitives that have to boot before the needed resource is up. A clone is up while any instance runs.
     public List<Primitive> down(Situation situation) {
         if (resource instanceof Clone && situation.of(resource).isActive()) return List.of();
         return resource.primitives().stream().filter(it -> !situation.of(it).isActive()).toList();

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds what a resource needs: by mandatory symmetric orderings, by mandatory colocations, and by its place in a group.
-/// With `on-move=keep` it can do without, except for a clone that it must run with.
+/// Finds the resources that a resource needs in order to keep running, from mandatory symmetric orderings, mandatory colocations,
+/// and its place in a group. `on-move=keep` removes a need, unless it is a colocation with a clone.
 public final class Needs {
     private final Constraints constraints;
     private final Map<Resource, List<Ordering.Pair>> byThen = new HashMap<>();
@@ -40,7 +40,7 @@ public final class Needs {
                     && some.firsts().stream().allMatch(Event::comesUp)) minima.add(some);
     }
 
-    /// The orderings by which it needs some of several resources, on any nodes.
+    /// Returns the orderings by which the resource needs a minimum number of several others, on any nodes.
     public List<Ordering.AtLeast> minimaOf(Primitive user) {
         var parts = user.lineage();
         return minima.stream()

@@ -15,13 +15,14 @@ import java.util.function.Predicate;
 
 /// Finds the resources that must not boot in this transition, because their dependants can't be stopped first:
 ///
-/// - A dependant migrates, or is being looked for. That ends by itself; no boot waits for one that only an operator can release.
+/// - A dependant migrates, or probes must still show where it runs. That ends by itself; no boot waits for a dependant that only
+///   an operator can release.
 /// - The resource is still being probed. After a clean-up it only seems to be down, and no VM is stopped for that.
 public final class PostponedBoots {
     private PostponedBoots() {}
 
     /// @param isProbed whether the plan has a probe of the resource
-    /// @param isStopped whether the plan stops it on that node anyway
+    /// @param isStopped whether the plan stops the resource on that node anyway
     public static Set<Primitive> of(
             Situation situation,
             Needs needs,

@@ -20,9 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the instances that a dependant uses: of a clone those on its node, or else any; of any other resource all.
+/// Finds the instances of a resource that a dependant uses, before and after the transition. Of a clone it uses those on its own
+/// node, or else any; of any other resource it uses all primitives.
 ///
-/// If the order is about promotion, only promoted instances count.
+/// If the ordering is about promotion, only promoted instances count.
 public final class ServingInstances {
     /// The instances that a dependant uses now.
     ///
@@ -37,7 +38,7 @@ public final class ServingInstances {
         SAME_NODE,
         /// Instances on other nodes, which stay up.
         OTHER_NODES,
-        /// The whole first resource, because too few instances stay up.
+        /// The whole resource that it is ordered after, because too few instances stay up.
         ALL
     }
 
@@ -62,7 +63,8 @@ public final class ServingInstances {
         return local.isEmpty() ? new InUse(instances, false) : new InUse(local, true);
     }
 
-    /// The instance and those that can replace it: the others of its clone; in a cloned group, of the same member.
+    /// Returns the instance and those that can replace it: the others of its clone, or in a cloned group those of the same
+    /// member.
     public static List<Primitive> interchangeableWith(Primitive instance) {
         return instance.top().primitives().stream()
                 .filter(it -> it.baseId().equals(instance.baseId()))
@@ -107,7 +109,7 @@ public final class ServingInstances {
         return serving;
     }
 
-    /// Whether it is up all the time: any instance of a clone, every member of a group.
+    /// Whether the supplier is up throughout the transition: any instance of a clone, every member of a group.
     public boolean staysUp(Resource supplier, TaskName task) {
         if (supplier instanceof Primitive primitive) return staysUp(primitive, task);
         boolean oneIsEnough = supplier instanceof Clone;
@@ -128,7 +130,7 @@ public final class ServingInstances {
         return stays || leavesLive;
     }
 
-    /// How many of the firsts are up all the time.
+    /// Returns how many of the ordering's first resources are up throughout the transition.
     public int countStayingUp(Ordering.AtLeast ordering) {
         return (int)
                 ordering.firsts().stream().filter(it -> staysUp(it.resource(), it.task())).count();

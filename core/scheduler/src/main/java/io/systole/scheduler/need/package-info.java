@@ -1,4 +1,5 @@
-/// What a running resource needs in order to keep running, and which instances it uses, as the planner sees it under `continuity`.
+/// Finds what a running resource needs in order to keep running, and which instances it uses. The planner uses this under
+/// `continuity`.
 @NullMarked
 package io.systole.scheduler.need;
 

@@ -92,7 +92,8 @@ public final class ArrivalConflicts {
         return leaving;
     }
 
-    /// Counts the resources that stay, those that leave too late, and all that may have arrived by then.
+    /// Whether the arrival exceeds the node's capacity, counting the resources that stay, those that leave too late, and all that
+    /// may have arrived by then.
     private boolean isOverfull(
             Node node,
             PlannedAction arrival,

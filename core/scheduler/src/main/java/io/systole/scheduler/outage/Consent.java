@@ -6,7 +6,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.Interruption.Cause;
 import io.systole.scheduler.situation.Situation;
 
-/// Whether there is consent to an interruption.
+/// Decides whether a setting or a request allows the interruption of a resource.
 ///
 /// A plan must not interrupt resources that can migrate live, nor their dependants while they keep running, unless a
 /// setting allows it. All others may be moved by stop and start. But no resource may be stopped for a target on which
@@ -27,8 +27,8 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         return consented ? Justification.CONSENTED : Justification.UNASKED;
     }
 
-    /// The interruption begins on a node that shuts down. If it only takes an answer or a start to avoid it, that is
-    /// waited for.
+    /// Whether the interruption begins on a node that shuts down. It doesn't count if waiting for a probe or a start would avoid
+    /// it.
     private boolean isByShutdown(Cause cause) {
         return !cause.kind().endsByItself()
                 && situation.of(cause.root()).active().stream()
@@ -42,7 +42,7 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         };
     }
 
-    /// It has no target, and depends on a resource that can migrate and keeps running: it would be down while that is
+    /// Whether the resource has no target, and depends on one that can migrate and keeps running. It would be down while that is
     /// up.
     private boolean isStoppedForRunning(Primitive resource, Cause cause) {
         boolean goesNowhere =

@@ -26,7 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What interrupts a resource by itself, not through another resource.
+/// Finds the causes of an interruption that lie in the resource itself, such as a failure or a request. [OutageCauses] traces
+/// those that come through other resources.
 final class DirectCauses {
     private final Situation situation;
     private final Assignment assignment;
@@ -69,7 +70,7 @@ final class DirectCauses {
         }
     }
 
-    /// What is left to say if neither it nor another has any trouble.
+    /// Returns the cause to report if neither the resource nor another one has a direct cause.
     InterruptionCause fallback(Primitive resource) {
         if (!situation.of(resource).isActive()) return InterruptionCause.DEPENDENCY_DOWN;
         if (!displacing(resource).isEmpty()) return InterruptionCause.DISPLACED;
@@ -79,7 +80,8 @@ final class DirectCauses {
                 : InterruptionCause.RELOCATED;
     }
 
-    /// The resources that are sent to the node which it loses. If it has another node, only a higher priority is consent to a restart.
+    /// Returns the resources that are directed to the node which this one loses. If it gets another node, only those of a higher
+    /// priority count, because only that is consent to a restart.
     List<Primitive> displacing(Primitive resource) {
         var home = situation.currentNode(resource).filter(it -> assignment.of(it).isUsable());
         if (home.isEmpty() || home.equals(assignment.node(resource))) return List.of();
@@ -97,7 +99,7 @@ final class DirectCauses {
                 .toList();
     }
 
-    /// A cause in the resource itself: a failure, or a request.
+    /// Returns the cause in the resource itself, if there is one: a failure, or a request.
     Optional<InterruptionCause> of(Primitive resource) {
         var activity = situation.of(resource);
         if (activity.isActive() && isLost(resource))
@@ -134,14 +136,14 @@ final class DirectCauses {
         if (effects.live(resource).isPresent()) return false;
         for (Node node : situation.of(resource).active()) {
             var condition = assignment.of(node);
-            boolean answers = condition.isClean() || condition.isBeingEvacuated();
-            if (answers && !effects.isFenced(node)) return false;
+            boolean isReachable = condition.isClean() || condition.isBeingEvacuated();
+            if (isReachable && !effects.isFenced(node)) return false;
         }
         return true;
     }
 
-    /// Its node is emptied before it is fenced, and it has a target. If it doesn't leave live, the cause is another
-    /// resource.
+    /// Whether the resource's node is evacuated before it is fenced, and the resource has a target. If it then doesn't leave
+    /// live, the cause is another resource.
     boolean couldLeave(Primitive resource) {
         var activity = situation.of(resource);
         if (!resource.isMigratable() || activity.failed() || activity.active().size() != 1)
@@ -151,7 +153,7 @@ final class DirectCauses {
                 && assignment.node(resource).filter(node -> node != home).isPresent();
     }
 
-    /// Its definition has changed, and it would keep running on its node otherwise.
+    /// Whether the resource's definition has changed, and it would keep running on its node otherwise.
     private boolean restarts(Primitive resource) {
         boolean stays =
                 plan.moves().get(resource.index()) instanceof MoveKind.None
@@ -174,8 +176,8 @@ final class DirectCauses {
 
     private boolean isWithoutQuorum(Primitive resource) {
         if (situation.quorate() || resource.options().requires() == Requires.NOTHING) return false;
-        NoQuorum answer = situation.inventory().options().noQuorum();
-        return switch (answer) {
+        NoQuorum policy = situation.inventory().options().noQuorum();
+        return switch (policy) {
             case STOP, DEMOTE, FENCE -> true;
             case FREEZE, IGNORE -> false;
         };

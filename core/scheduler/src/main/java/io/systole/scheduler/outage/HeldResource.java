@@ -5,9 +5,9 @@ import io.systole.model.NodeName;
 /// A resource that stays where it is although it should leave, because there is no consent to its outage.
 ///
 /// @param because why it should leave and why it doesn't, without a subject
-/// @param kind    equal for resources whose causes are of the same kinds; not for people
+/// @param kind    a key that is equal for resources whose causes are of the same kinds; not for display
 public record HeldResource(String resource, NodeName node, String because, String kind) {
-    /// Where the causes are not known, only equal sentences are of one kind.
+    /// Uses the sentence as the kind, for callers that don't know the causes.
     public HeldResource(String resource, NodeName node, String because) {
         this(resource, node, because, because);
     }

@@ -26,7 +26,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Finds out what a settled plan does to everything that runs.
+/// Analyses which running resources a finished plan interrupts, why, and whether there is consent. Holds, the cost of a plan and
+/// explanations are derived from it.
 public final class ImpactAnalysis {
     private final Situation situation;
     private final PlanEffects effects;
@@ -67,14 +68,14 @@ public final class ImpactAnalysis {
         this.leaving = new LeavingInstances(situation, assignment, effects).among(interruptions);
     }
 
-    /// The same for a plan without these actions.
+    /// Returns the analysis of the plan without these actions.
     public ImpactAnalysis without(Set<PlannedAction> actions) {
         return new ImpactAnalysis(
                 situation, constraintIndex.all(), drift, assignment, plan.without(actions));
     }
 
-    /// Interruptions that don't matter: of a fence device, because the cluster can use it from any node, and of the
-    /// connection to a guest node while its VM migrates live.
+    /// Whether an interruption doesn't matter: that of a fence device, because the cluster can use it from any node, and that of
+    /// the connection to a guest node while its VM migrates live.
     private boolean isIgnored(Primitive resource) {
         return resource.isFenceDevice()
                 || (resource.isConnection()
@@ -170,7 +171,7 @@ public final class ImpactAnalysis {
         return constraintIndex;
     }
 
-    /// Its actions that get into the transition.
+    /// Returns the resource's actions that get into the transition.
     public List<PlannedAction> chosen(Primitive resource) {
         return effects.of(resource);
     }
@@ -179,12 +180,12 @@ public final class ImpactAnalysis {
         return effects.fenced();
     }
 
-    /// The resources for which it gives way.
+    /// Returns the resources that displace this one from its node.
     public List<Primitive> displacing(Primitive resource) {
         return own.displacing(resource);
     }
 
-    /// Whether it gives way to another resource, or stops with one that does.
+    /// Whether the resource is displaced by another, or stops with one that is.
     public boolean isDisplaced(Primitive resource) {
         return interruptions.stream()
                 .anyMatch(it ->
@@ -196,7 +197,7 @@ public final class ImpactAnalysis {
         return own.isRedefined(resource);
     }
 
-    /// Whether a failure or a request stops it, and not a drain or another resource.
+    /// Whether a failure or a request stops the resource, and not a drain or another resource.
     public boolean hasOwnCause(Primitive resource) {
         return own.of(resource).filter(it -> it != InterruptionCause.DRAIN_STOPS).isPresent();
     }
@@ -216,9 +217,9 @@ public final class ImpactAnalysis {
                 .toList();
     }
 
-    /// The result for other modules, as names and text.
+    /// Returns the result for other modules, as names and text.
     ///
-    /// @param because the causes of what happens to a resource
+    /// @param because describes the causes of what happens to a resource
     public ImpactReport impact(Function<Primitive, String> because, Function<Hold, String> held) {
         var impacts = new ArrayList<ResourceImpact>();
         for (Interruption it : interruptions) impacts.add(impactOf(it, because));
@@ -226,10 +227,10 @@ public final class ImpactAnalysis {
             if (resource instanceof Primitive it
                     && effects.live(it).orElse(null) instanceof MoveKind.Live(var from, var to, _))
                 impacts.add(new ResourceImpact.Live(it.id(), from.name(), to.name()));
-        var doubts = new ArrayList<UncertainVm>();
+        var uncertainVms = new ArrayList<UncertainVm>();
         for (Resource resource : situation.inventory().all())
             if (resource instanceof Primitive it && staysInPlace(it))
-                UncertainVmFinder.of(situation, it).ifPresent(doubts::add);
-        return new ImpactReport(impacts, stays(held), doubts);
+                UncertainVmFinder.of(situation, it).ifPresent(uncertainVms::add);
+        return new ImpactReport(impacts, stays(held), uncertainVms);
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 ///
 /// @param impacts at most one per primitive
 /// @param stays   resources that are held where they are
-/// @param doubts  resources for which the plan promises nothing
+/// @param doubts  VMs whose location is in doubt, so that the plan promises nothing for them
 public record ImpactReport(
         List<ResourceImpact> impacts, List<HeldResource> stays, List<UncertainVm> doubts) {
     public ImpactReport {

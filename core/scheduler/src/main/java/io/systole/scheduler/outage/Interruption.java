@@ -16,12 +16,12 @@ public record Interruption(
         Cause cause,
         Justification justification) {
 
-    /// There is no node on which it could run, whatever happens to others.
+    /// Whether the resource has no node on which it could run, whatever happens to others.
     public boolean hasNoPlace() {
         return cause.isOwn() && cause.kind() == InterruptionCause.NO_PLACE;
     }
 
-    /// It is placed on another node, and can't migrate there.
+    /// Whether the resource is placed on another node, and can't migrate there.
     public boolean isRelocation() {
         return cause.isOwn() && cause.kind() == InterruptionCause.RELOCATED;
     }

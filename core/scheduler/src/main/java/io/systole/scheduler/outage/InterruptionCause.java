@@ -2,20 +2,20 @@ package io.systole.scheduler.outage;
 
 import java.util.List;
 
-/// Why a running resource is interrupted.
+/// The kinds of causes for which a plan interrupts a running resource.
 public enum InterruptionCause {
     HOST_LOST,
     FAILED,
     ACTIVE_TWICE,
     START_UNFINISHED,
     NO_QUORUM,
-    /// What it depends on is down and can't come up.
+    /// A dependency is down and can't come up.
     DEPENDENCY_DOWN,
-    /// What it depends on was down, and boots now.
+    /// A dependency was down, and boots now.
     DEPENDENCY_STARTS,
-    /// What it depends on can't come up where it should go.
+    /// A dependency can't come up on the node to which the resource should go.
     TARGET_UNSERVED,
-    /// What it depends on can't come up, and it has been running without.
+    /// A dependency can't come up, and the resource has been running without it.
     RUNS_WITHOUT,
     IN_DOUBT,
     DISABLED,
@@ -25,17 +25,17 @@ public enum InterruptionCause {
     SHUTDOWN_LOCK,
     DRAIN_STOPS,
     DEFINITION_CHANGED,
-    /// It gives way to a resource whose loss would [cost][PlanCost] more, usually one of a higher `priority`.
+    /// The resource gives way to one whose loss would [cost][PlanCost] more, usually one of a higher `priority`.
     DISPLACED,
-    /// It must leave, and can't leave live.
+    /// The resource must leave its node, and can't migrate live.
     RELOCATED,
     NO_PLACE,
-    /// What it depends on is interrupted.
+    /// A dependency is interrupted.
     DEPENDENCY,
-    /// What it is tied to is rearranged.
+    /// Resources to which it is tied are rearranged.
     REARRANGED;
 
-    /// A failure or a loss.
+    /// Whether the cause is a failure or a loss.
     public boolean isForced() {
         return List.of(
                         HOST_LOST,
@@ -47,17 +47,17 @@ public enum InterruptionCause {
                 .contains(this);
     }
 
-    /// The resource could keep running on its node without what can't start, or can't start yet.
+    /// Whether the resource could keep running on its node without the dependency that can't start, or can't start yet.
     boolean isNeedless() {
         return this == TARGET_UNSERVED || this == RUNS_WITHOUT || this == IN_DOUBT;
     }
 
-    /// Ends as soon as a node has answered, or a start has finished.
+    /// Whether the cause ends as soon as a node has answered a probe, or a start has finished.
     public boolean endsByItself() {
         return this == IN_DOUBT || this == START_UNFINISHED;
     }
 
-    /// The interruption was requested, and with it that of all dependants.
+    /// Whether the interruption was requested, and with it that of all dependants.
     public boolean isAskedFor() {
         return switch (this) {
             case DISABLED,

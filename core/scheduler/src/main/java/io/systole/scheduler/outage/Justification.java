@@ -1,6 +1,6 @@
 package io.systole.scheduler.outage;
 
-/// Whether an outage is planned, and whether there is consent to it.
+/// Classifies an outage as forced by a failure, planned with consent, or planned without it.
 public enum Justification {
     /// Caused by a failure or loss.
     FORCED,

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Clone instances and replicas of bundles that leave a drained node, while other instances keep running.
+/// Finds the clone instances and bundle replicas that stop on a drained node while others keep running. These are not reported as
+/// outages.
 ///
-/// Only those that interrupt no other resource, and a promoted one only if another is promoted already.
+/// An instance counts only if it interrupts no other resource, and a promoted one only if another is promoted already.
 record LeavingInstances(Situation situation, Assignment assignment, PlanEffects effects) {
 
     Set<Primitive> among(List<Interruption> interruptions) {

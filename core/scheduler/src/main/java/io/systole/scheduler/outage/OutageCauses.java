@@ -26,7 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Which resource causes another to be interrupted or blocked. Consent is judged and answers are explained along the same links.
+/// Traces the interruption or blocking of a resource through its dependencies to the resource where it begins. [Consent] and the
+/// explanations both follow these links.
 final class OutageCauses {
     private final Situation situation;
     private final Assignment assignment;
@@ -47,14 +48,15 @@ final class OutageCauses {
         this.serving = new ServingInstances(situation, assignment);
     }
 
-    /// Where its interruption begins.
+    /// Returns the cause of the interruption, with the chain of resources that leads to it.
     Cause of(Primitive interrupted) {
         return traced.computeIfAbsent(interrupted, this::trace);
     }
 
-    /// The next link of its interruption first, then those that the reasons of its actions name.
+    /// Returns the resources that may be responsible for this one's outcome: the next link of its interruption first, then those
+    /// that the reasons of its actions name.
     ///
-    /// @param widely then also those that it can never get, or is ordered after
+    /// @param widely whether to add those whose impossible actions it waits for, and those that it is ordered after
     Stream<Primitive> suspects(Primitive resource, boolean widely) {
         var found = new ArrayList<Primitive>();
         Cause cause = traced.get(resource);
@@ -93,8 +95,8 @@ final class OutageCauses {
         return !cause.kind().isForced() && !cause.kind().isAskedFor();
     }
 
-    /// If several dependencies interrupt it, one whose interruption can't be prevented: then it is no use to hold the
-    /// others.
+    /// Returns the cause of a dependency whose interruption can't be prevented. If there is one, holding other dependencies is
+    /// useless.
     private Optional<Cause> inevitable(Primitive resource) {
         for (Primitive first : index.dependencies(resource)) {
             if (first.top() instanceof Clone
@@ -106,7 +108,7 @@ final class OutageCauses {
         return Optional.empty();
     }
 
-    /// The last of the chain has no node, because what it must run with is stopped on request.
+    /// Returns a cause if the last resource of the chain has no node, because one that it must run with is stopped on request.
     private Optional<Cause> stoppedWithPrimary(List<Primitive> chain, Set<Primitive> seen) {
         Primitive last = chain.getLast();
         if (assignment.node(last).isPresent() || !seen.add(last)) return Optional.empty();
@@ -126,7 +128,7 @@ final class OutageCauses {
                 .findFirst();
     }
 
-    /// Whether the resource has been using on its node what can't start.
+    /// Whether the resource has been using, on its node, the dependency that can't start.
     private boolean hasBeenUsed(Primitive resource, Cause cause) {
         Primitive next = cause.chain().get(1);
         var here = situation.currentNode(resource);
@@ -182,7 +184,7 @@ final class OutageCauses {
                 >= ordering.minimum();
     }
 
-    /// It must run beside the other, but isn't ordered after it, and has been running without it.
+    /// Whether the resource is colocated with the partner but not ordered after it, and has been running without it.
     private boolean isWithoutPartner(Primitive resource, Primitive partner) {
         boolean isInOrderedGroup =
                 resource.parent().orElse(null) instanceof Group group

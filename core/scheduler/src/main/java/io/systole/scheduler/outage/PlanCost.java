@@ -16,13 +16,14 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The only comparison of two plans for one CIB.
+/// The cost of a candidate plan: the resources that it interrupts or leaves down, and the rules that it breaks. This is the only
+/// way in which the scheduler compares two plans for one CIB.
 ///
 /// A plan with more [PlanFaults] of any kind never replaces another, except that a drain may wait for a VM that is down.
 /// Otherwise the greatest loss in which they differ decides: the one of the higher `priority`, and among equals the greater [Harm].
 /// So a running VM gives way only to a higher priority.
 public final class PlanCost {
-    /// The least first.
+    /// The kinds of loss, the least severe first.
     private enum Harm {
         SERVICE_RESTARTS,
         SERVICE_RESTARTS_WITHOUT_CONSENT,
@@ -46,14 +47,14 @@ public final class PlanCost {
         }
     }
 
-    /// The greatest first.
+    /// Sorted by weight, the greatest first.
     private final Loss[] losses;
 
     private final Supplier<PlanFaults> faultCount;
     private @Nullable PlanFaults faults;
 
-    /// @param analysis of the actions that can begin
-    /// @param faults   asked only in a comparison, which most decisions don't need
+    /// @param analysis the analysis of the actions that can begin
+    /// @param faults   called only in a comparison, which most decisions don't need
     public PlanCost(ImpactAnalysis analysis, Supplier<PlanFaults> faults) {
         var found = new ArrayList<Loss>();
         var stopped = new HashSet<Primitive>();
@@ -103,7 +104,8 @@ public final class PlanCost {
         return new Loss(it.resource(), harm, isAvoidable && !isSurplus(it, analysis));
     }
 
-    /// An instance on a drained node has nowhere to go if each node in service keeps or gets its own. That is so in nearly every drain.
+    /// Whether this is an instance on a drained node that has nowhere to go, because each usable node keeps or gets its own. That
+    /// is so in nearly every drain.
     private static boolean isSurplus(Interruption it, ImpactAnalysis analysis) {
         var situation = analysis.situation();
         if (!(it.resource().top() instanceof Clone clone)
@@ -120,7 +122,7 @@ public final class PlanCost {
                 .allMatch(node -> served.contains(node) || !situation.of(node).isUsable());
     }
 
-    /// Instances don't count: a clone often has more of them than nodes.
+    /// Whether the resource should run but stays down. Instances don't count: a clone often has more of them than nodes.
     private static boolean staysDown(Primitive resource, ImpactAnalysis analysis) {
         boolean isDown =
                 !analysis.situation().of(resource).isActive() || analysis.interrupts(resource);
@@ -139,12 +141,13 @@ public final class PlanCost {
                         .anyMatch(it -> situation.of(it).standby());
     }
 
-    /// What the plan interrupts or leaves down, and another placement might not. The greatest loss comes first.
+    /// Returns the resources that the plan interrupts or leaves down, and another placement might not. The greatest loss comes
+    /// first.
     public List<Primitive> avoidableLosses() {
         return Arrays.stream(losses).filter(Loss::isAvoidable).map(Loss::resource).toList();
     }
 
-    /// With equal losses, the plan with fewer faults costs less.
+    /// Whether this plan is better than the other. With equal losses, the plan with fewer faults costs less.
     public boolean isLowerThan(PlanCost other) {
         int byLosses = Arrays.compare(losses, other.losses, Loss.BY_WEIGHT);
         // A drain can wait for a VM that is down.
@@ -154,7 +157,7 @@ public final class PlanCost {
                 && (byLosses < 0 || other.faults().exceed(faults(), false));
     }
 
-    /// Whether it has no greater losses, and no more faults than that a drain takes longer.
+    /// Whether this plan has no greater losses and no more faults than the other, except that a drain may take longer.
     ///
     /// @param mayDelayShutdown a shutdown may take longer, too
     public boolean isNoHigherThan(PlanCost other, boolean mayDelayShutdown) {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the chosen actions do to each resource.
+/// Determines what the chosen actions of a plan do: which resources migrate live or are interrupted, and which nodes are fenced.
 final class PlanEffects {
     /// @param from the node it runs on
     /// @param to   the node on which it starts again, if any
@@ -82,14 +82,14 @@ final class PlanEffects {
             if (action.is(Task.START) && !action.isPseudo()) startsAgain = true;
         }
         boolean anyGone = left.size() < activeNodes.size();
-        boolean goesOn = !left.isEmpty() && !startsAgain && !losesMigrationSource(resource, left);
-        if (!anyGone || goesOn) return Optional.empty();
+        boolean keepsRunning = !left.isEmpty() && !startsAgain && !losesMigrationSource(resource, left);
+        if (!anyGone || keepsRunning) return Optional.empty();
         Node from = situation.currentNode(resource).orElse(activeNodes.iterator().next());
         return Optional.of(
                 new Break(from, startsAgain ? assignment.node(resource) : Optional.empty()));
     }
 
-    /// An unfinished migration loses its source, and the resource does not run on the target yet.
+    /// Whether an unfinished migration loses its source while the resource does not run on the target yet.
     private boolean losesMigrationSource(Primitive resource, Set<Node> left) {
         return situation
                 .of(resource)
@@ -98,7 +98,7 @@ final class PlanEffects {
                 .isPresent();
     }
 
-    /// The nodes on which it runs, without leftovers of a completed migration.
+    /// Returns the nodes on which the resource runs, without leftovers of a completed migration.
     private Set<Node> activeNodes(Primitive resource) {
         var activity = situation.of(resource);
         var activeNodes = new LinkedHashSet<>(activity.active());

@@ -15,11 +15,12 @@ import io.systole.scheduler.situation.NodeCondition;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// How often a plan breaks a rule. Pins bypass scores and capacity, so a plan with pins may break any of them.
+/// Counts how often a candidate plan breaks each of several rules, for [PlanCost]. Fixed placements bypass scores and capacity,
+/// so a plan that has them may break any of these rules.
 ///
-/// @param breaches   of the plan check
+/// @param breaches   violations that plan verification finds
 /// @param stranded   resources that don't leave a node which shuts down
-/// @param undrained  the same for a node that is drained
+/// @param undrained  resources that don't leave a drained node
 /// @param overfilled nodes with more than their capacity
 /// @param misplaced  resources that are placed against a mandatory colocation, or migrate to a host that can't run them
 /// @param conflicts  see [ArrivalConflicts]
@@ -33,7 +34,7 @@ public record PlanFaults(
         int conflicts,
         int stuck) {
 
-    /// @param analysis of the actions that can begin
+    /// @param analysis the analysis of the actions that can begin
     public static PlanFaults of(ImpactAnalysis analysis, int breaches, int stuck) {
         return new PlanFaults(
                 breaches,
@@ -45,9 +46,9 @@ public record PlanFaults(
                 stuck);
     }
 
-    /// Whether there are more of any kind.
+    /// Whether this has more faults of any kind than the other.
     ///
-    /// @param mayDelayDrain then `undrained` does not count
+    /// @param mayDelayDrain if true, `undrained` does not count
     boolean exceed(PlanFaults other, boolean mayDelayDrain) {
         return breaches > other.breaches
                 || stranded > other.stranded

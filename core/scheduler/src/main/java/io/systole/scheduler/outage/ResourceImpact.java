@@ -6,10 +6,10 @@ import java.util.Optional;
 
 /// The impact of a plan on one resource. Instances of clones and members of groups are resources of their own.
 public sealed interface ResourceImpact {
-    /// Its own name, instance number included.
+    /// Returns the resource's id, instance number included.
     String resource();
 
-    /// It moves without interruption. Completing an unfinished migration counts as well.
+    /// The resource migrates without interruption. Completing an unfinished migration counts as well.
     record Live(String resource, NodeName from, NodeName to) implements ResourceImpact {}
 
     /// A clone instance leaves a drained node. Other instances keep running, and nothing that uses this one is
@@ -18,7 +18,7 @@ public sealed interface ResourceImpact {
     /// @param service the clone
     record Leaves(String resource, NodeName from, String service) implements ResourceImpact {}
 
-    /// It is stopped, or goes down with its node.
+    /// The resource is stopped, or goes down with its node.
     ///
     /// @param canMigrate  whether it is allowed to migrate live
     /// @param to          the node on which it starts again, if any
@@ -61,7 +61,7 @@ public sealed interface ResourceImpact {
                     promotedOn);
         }
 
-        /// Whether it has another cause than a failure or loss.
+        /// Whether the outage has another cause than a failure or loss.
         public boolean isPlanned() {
             return justification != Justification.FORCED;
         }

@@ -1,7 +1,7 @@
-/// The impact of a plan on everything that runs: untouched, moved live, or interrupted, and then why and whether there
-/// is consent.
+/// Analyses the impact of a plan on each running resource: it is untouched, moved live, or interrupted. For an interruption it
+/// finds the cause, and whether there is consent.
 ///
-/// Reads settled plans and never changes them. The public records contain names and text only, for other modules.
+/// Reads finished plans and never changes them. The records for other modules contain names and text only.
 @NullMarked
 package io.systole.scheduler.outage;
 

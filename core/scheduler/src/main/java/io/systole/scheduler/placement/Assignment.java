@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The result of placement: for every primitive its node, or none, and its role there.
+/// The result of the placement stage: the node of each primitive, if it gets one, and its role there. The later stages plan the
+/// actions that lead to it.
 public final class Assignment {
     private final List<ResourcePlacement> placements;
     private final List<NodeCondition> conditions;
@@ -32,7 +33,7 @@ public final class Assignment {
     /// @param placements by resource index
     /// @param conditions by node index
     /// @param order      ranks nodes under the final load
-    /// @param initialScores the initial scores
+    /// @param initialScores the scores before placement
     /// @param allColocationsCounted whether all colocations were taken into account
     public Assignment(
             List<ResourcePlacement> placements,
@@ -55,7 +56,7 @@ public final class Assignment {
         this.allColocationsCounted = allColocationsCounted;
     }
 
-    /// The same after these remote nodes have turned out to be lost.
+    /// Returns a copy in which the remote nodes of these demands are lost.
     public Assignment withLostNodes(List<RecoveryNeed.FencingWanted> demands) {
         if (demands.isEmpty()) return this;
         var changed = new ArrayList<>(conditions);
@@ -70,7 +71,7 @@ public final class Assignment {
         return with(placements, changed);
     }
 
-    /// The same after probes have been planned.
+    /// Returns a copy with the changes that the planning of probes has made.
     public Assignment withProbeResults(DiscoveryLimits limits) {
         if (limits.numbered().isEmpty() && limits.excludedNodes().isEmpty()) return this;
         var changed = new ArrayList<>(placements);
@@ -96,7 +97,7 @@ public final class Assignment {
                 allColocationsCounted);
     }
 
-    /// The moves that are not made, by each resource that would have taken part.
+    /// Returns the skipped moves, by each resource that would have taken part.
     public Map<Primitive, SkippedMove> skippedMoves() {
         return skippedMoves;
     }
@@ -120,13 +121,13 @@ public final class Assignment {
         return CollectiveLocation.shared(resource, this::node);
     }
 
-    /// Its current role. An active instance of a promotable clone counts as unpromoted.
+    /// Returns the resource's current role. An active instance of a promotable clone counts as unpromoted.
     public Role currentRole(Resource resource) {
         return highest(resource, ResourcePlacement::current);
     }
 
-    /// The role it will have; UNKNOWN: started if it has a node, otherwise stopped. A collective has the highest role
-    /// of its children.
+    /// Returns the role after the transition. UNKNOWN means started if the resource has a node, otherwise stopped. A collective
+    /// has the highest role of its children.
     public Role nextRole(Resource resource) {
         return highest(resource, ResourcePlacement::next);
     }
@@ -139,8 +140,8 @@ public final class Assignment {
         return highest;
     }
 
-    /// Whether the cluster may act on it. Lost tickets and missing fence devices can forbid that in addition to the
-    /// situation.
+    /// Whether the cluster may act on the resource. Unlike the situation, this accounts for lost tickets and missing fence
+    /// devices.
     public boolean isManaged(Resource resource) {
         return placementOf(resource).managed();
     }
@@ -149,7 +150,8 @@ public final class Assignment {
         return placementOf(resource).blocked();
     }
 
-    /// The priority of its actions. The choice of promoted instances may have raised it for members of a group.
+    /// Returns the priority of the resource's actions. The choice of promoted instances may have raised it for members of a
+    /// group.
     public int priority(Resource resource) {
         return placementOf(resource).priority();
     }
@@ -170,18 +172,18 @@ public final class Assignment {
         return placementOf(resource).scores().nodes();
     }
 
-    /// Nodes for which it had a score before placement, in natural name order. Placement adds more: a resource that
-    /// can't run anywhere is banned from all nodes.
+    /// Returns the nodes for which the resource had a score before placement, in natural name order. Placement adds more: a
+    /// resource that can't run anywhere is banned from all nodes.
     public List<Node> initialNodes(Resource resource) {
         return initialScores.of(resource).nodes();
     }
 
-    /// Before colocations and capacity were considered.
+    /// Returns the scores before colocations and capacity were considered.
     public NodeScores initialScores(Resource resource) {
         return initialScores.of(resource);
     }
 
-    /// As [#allowedNodes(Resource)], the most preferred first.
+    /// Returns the [allowed nodes][#allowedNodes(Resource)], the most preferred first.
     public List<Node> preferredNodes(Resource resource) {
         return order.sorted(placementOf(resource).scores(), Optional.empty());
     }
@@ -209,7 +211,7 @@ public final class Assignment {
         return placementOf(clone).children();
     }
 
-    /// Resources that were not placed but stay where they are.
+    /// Returns the fixed placements and bans under which this assignment was made.
     public Holds holds() {
         return initialScores.holds();
     }

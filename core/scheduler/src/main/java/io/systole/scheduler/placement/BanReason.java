@@ -4,7 +4,8 @@ import io.systole.cib.status.OutdatedDisk;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.Optional;
 
-/// Why a resource must avoid a node in this transition.
+/// The reason for a [Holds.Ban], which keeps a resource off a node in this transition. Below, "it" is the banned resource and
+/// "there" the node.
 public sealed interface BanReason {
     /// It must not run with a resource that is held there.
     record Excluded(Primitive held) implements BanReason {}
@@ -18,12 +19,14 @@ public sealed interface BanReason {
     /// It must leave before its host is fenced, but what it needs there starts only afterwards.
     record StartsAfterFencing(Primitive needed) implements BanReason {}
 
-    /// It must leave before its host is fenced, but there is room only afterwards.
+    /// It must leave before its host is fenced, but there is room on the node only afterwards.
     record Occupied(Primitive resident) implements BanReason {}
 
     /// The instance that it needs there waits for its recovery.
     record InstanceNotReady(Primitive instance) implements BanReason {}
 
+    /// The host has reported that it can't run the VM.
+    ///
     /// @param defect what the host has reported, as a clause
     record Unfit(String defect) implements BanReason {}
 
@@ -42,7 +45,7 @@ public sealed interface BanReason {
     /// A cheaper plan needs its place.
     record Displaced(DirectedMove.Spares purpose) implements BanReason {}
 
-    /// The resource whose hold, if it has one, explains the ban.
+    /// Returns the other resource whose hold, if it has one, explains the ban.
     default Optional<Primitive> relatedResource() {
         return switch (this) {
             case Excluded it -> Optional.of(it.held());

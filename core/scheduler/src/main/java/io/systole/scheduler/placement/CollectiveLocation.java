@@ -6,7 +6,7 @@ import io.systole.scheduler.inventory.Resource;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Determines where a collective runs from the nodes of its primitives.
+/// Determines the node of a group, clone or bundle from the nodes of its primitives.
 final class CollectiveLocation {
     private Optional<Node> shared = Optional.empty();
     private boolean scattered;

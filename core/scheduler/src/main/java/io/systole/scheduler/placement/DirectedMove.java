@@ -4,25 +4,25 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.Optional;
 
-/// A resource that goes to a node which placement would not choose. A [Hold] on the same resource replaces it.
+/// Sends a resource to a given node in the next plan, whatever its scores say. A [Hold] on the same resource replaces it.
 public record DirectedMove(Primitive resource, Node node, Purpose purpose)
         implements FixedPlacement {
     public sealed interface Purpose {}
 
-    /// It leaves before the instance that it uses is stopped.
+    /// The resource leaves before the clone instance that it uses is stopped.
     public record Avoids(Primitive instance, Node home) implements Purpose {}
 
     public record MakesRoom(Primitive other, Node home) implements Purpose {}
 
     public record TakesRoom(Primitive other) implements Purpose {}
 
-    /// It waits on a third node until its real target is free.
+    /// The resource waits on a third node until its real target is free.
     public record AwaitsTarget(Node home, Node target) implements Purpose {}
 
-    /// It is placed for a cheaper plan, which may be where it runs.
+    /// The resource is placed as part of a cheaper plan, possibly on the node where it already runs.
     ///
-    /// @param other  the greatest loss of the best plan without these pins
-    /// @param isDown that plan has no node for it
+    /// @param other  the greatest loss of the best plan without these directed moves
+    /// @param isDown whether that plan has no node for `other`
     public record Spares(Primitive other, boolean isDown) implements Purpose {
         String describe() {
             return "another placement would "

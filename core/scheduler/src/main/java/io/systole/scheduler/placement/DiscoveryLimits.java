@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What planning the probes changes in the assignment.
+/// The changes that the planning of probes makes to an [Assignment].
 ///
 /// @param numbered clones whose instances are sorted by number from now on
 /// @param excludedNodes nodes on which a clone must not even be probed, so that it can't use them any more

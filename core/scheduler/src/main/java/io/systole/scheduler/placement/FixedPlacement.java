@@ -10,9 +10,9 @@ public sealed interface FixedPlacement permits Hold, DirectedMove {
 
     Node node();
 
-    /// The reason in words, without a subject.
+    /// Returns the reason as a clause for messages, in which "it" is the resource.
     String because();
 
-    /// The other resource for which it is made, if the reason names one.
+    /// Returns the other resource for whose sake the node is fixed, if the reason names one.
     Optional<Primitive> relatedResource();
 }

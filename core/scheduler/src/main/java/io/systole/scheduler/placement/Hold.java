@@ -8,17 +8,17 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.Optional;
 
-/// A resource that stays on its node whatever placement would decide, even if the node or colocated resources would
-/// make it leave. It is still monitored, and recovered if it fails.
+/// Keeps a resource on its node, even if the node's state or colocated resources would make it leave. The policy `continuity`
+/// uses holds to avoid outages without consent. A held resource is still monitored, and recovered if it fails.
 ///
-/// @param strength how strictly
+/// @param strength how strictly the resource is held
 public record Hold(Primitive resource, Node node, Strength strength, HoldReason reason)
         implements FixedPlacement {
 
     public enum Strength {
-        /// It keeps its node, but may be stopped there because of resources it depends on.
+        /// The resource keeps its node, but may be stopped there because of resources it depends on.
         KEEP_NODE,
-        /// It keeps its node and keeps running, whatever happens to the resources it depends on.
+        /// The resource keeps its node and keeps running, whatever happens to the resources it depends on.
         KEEP_RUNNING
     }
 

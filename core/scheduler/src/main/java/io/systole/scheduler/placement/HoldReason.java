@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// Why a resource is held.
+/// The reason for a [Hold], which keeps a resource on its node. Below, "it" is the held resource.
 public sealed interface HoldReason {
-    /// Otherwise this resource, the held one or another, would be interrupted without consent.
+    /// Without the hold, `interrupted` (the held resource or another) would be interrupted without consent.
     record Spares(Primitive interrupted) implements HoldReason {}
 
-    /// It must run together with one that is held.
+    /// It must run together with another resource that is held.
     ///
     /// @param bond the id of the constraint, group or bundle that says so
     record Accompanies(Primitive other, String bond) implements HoldReason {}
@@ -21,7 +21,9 @@ public sealed interface HoldReason {
     record NeededBy(Primitive user, Node node, boolean isUncertain, boolean migrates)
             implements HoldReason {}
 
-    /// @param node the one that lacks least
+    /// No other node has enough capacity for it.
+    ///
+    /// @param node the node that lacks least
     record LacksRoom(Node node, SortedMap<String, Integer> missing) implements HoldReason {}
 
     record Migration(MigrationState state) implements HoldReason {}
@@ -29,7 +31,9 @@ public sealed interface HoldReason {
     /// It must first be stopped on these nodes.
     record CleanUp(List<Node> leftovers) implements HoldReason {}
 
-    /// @param defect of a host that could take it otherwise, as a clause
+    /// Only hosts that have reported a defect could take it.
+    ///
+    /// @param defect the defect of one such host, as a clause
     record NoFitHost(String defect) implements HoldReason {}
 
     /// Its migration is left for a later transition.

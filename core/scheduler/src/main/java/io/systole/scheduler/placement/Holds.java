@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What placement must not change: resources that are held where they run or directed to a node, and nodes that
-/// resources must avoid.
+/// The restrictions that placement must obey in one plan: resources that are held where they run or directed to a node, and nodes
+/// that resources must avoid. Immutable; each round of replanning makes a new one.
 public final class Holds {
     public static final Holds NONE = new Holds(Map.of(), Set.of());
 
@@ -28,10 +28,11 @@ public final class Holds {
         this.bans = Collections.unmodifiableSet(bans);
     }
 
-    /// Adds holds and bans. A stricter hold replaces a looser one; otherwise the first hold on a resource stays.
+    /// Returns a copy with more fixed placements and bans. A stricter hold replaces a looser one; otherwise the first hold on a
+    /// resource stays.
     public Holds with(Collection<? extends FixedPlacement> more, Collection<Ban> moreBans) {
         var all = new LinkedHashMap<>(holds);
-        for (FixedPlacement pin : more) all.merge(pin.resource(), pin, Holds::stricter);
+        for (FixedPlacement fixed : more) all.merge(fixed.resource(), fixed, Holds::stricter);
         var allBans = new LinkedHashSet<>(bans);
         allBans.addAll(moreBans);
         return new Holds(all, allBans);
@@ -45,19 +46,19 @@ public final class Holds {
         return replaces ? other : known;
     }
 
-    /// Removes the holds on these resources.
+    /// Returns a copy without the fixed placements of these resources.
     public Holds without(Collection<Primitive> resources) {
         var left = new LinkedHashMap<>(holds);
         left.keySet().removeAll(resources);
         return new Holds(left, bans);
     }
 
-    /// In the order in which they were added.
+    /// Returns the holds and directed moves, in the order in which they were added.
     public Collection<FixedPlacement> all() {
         return holds.values();
     }
 
-    /// Without the directed moves.
+    /// Returns the holds, without the directed moves.
     public List<Hold> inPlace() {
         return all().stream().filter(Hold.class::isInstance).map(Hold.class::cast).toList();
     }
@@ -72,7 +73,7 @@ public final class Holds {
                 : Optional.empty();
     }
 
-    /// Whether the resource, or a part of it, is held.
+    /// Whether the resource, or a part of it, has a fixed placement.
     public boolean concern(Resource resource) {
         if (holds.isEmpty()) return false;
         if (resource instanceof Primitive) return of(resource).isPresent();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Instances of a clone that move, and that may start on the new node before they stop on the old one.
+/// Decides which moving instances of a clone may start on the new node before they stop on the old one.
 ///
 /// Instances of an anonymous clone are interchangeable, so a move means that one instance starts and another stops.
 /// Under `continuity` these needn't wait for each other as long as the clone may have one more instance. So resources
@@ -28,7 +28,7 @@ public final class InstanceHandover {
         this.assignment = assignment;
     }
 
-    /// Whether the clone needs no sequence in which all instances stop before any starts.
+    /// Whether the clone can do without the usual sequence, in which all instances stop before any starts.
     public boolean needsNoSequence(Clone clone) {
         return situation.inventory().policy().has(Behavior.DEPEND_ON_USED_INSTANCES)
                 && !clone.isBundled()
@@ -49,7 +49,7 @@ public final class InstanceHandover {
     /// be gone before the other starts.
     public record Replacement(Resource leaving, Resource arriving) {}
 
-    /// Empty if the clone needs a sequence anyway.
+    /// Returns the instances that replace each other on a node; empty if the clone keeps the usual sequence.
     public List<Replacement> replacements(Clone clone) {
         if (!needsNoSequence(clone)) return List.of();
         var coming = new HashMap<Node, Resource>();

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The scores of one resource for nodes.
+/// The table of one resource's scores for the nodes, from which placement chooses the best node.
 ///
-/// A resource can't run on a node without an entry. Each change records its cause. Copies are cheap, and anything
-/// tentative is tried on a copy.
+/// A resource can't run on a node without an entry. Each change records its cause, for `systole why`. Copies are cheap, and
+/// anything tentative is tried on a copy.
 public final class NodeScores {
     private final List<Node> nodes;
     private final @Nullable Score[] scores;
@@ -147,7 +147,7 @@ public final class NodeScores {
         counters = null;
     }
 
-    /// What contributed to the score of a node, the earliest first.
+    /// Returns the contributions to the score of a node, the earliest first.
     public List<ScoreContribution> contributions(Node node) {
         var found = new ArrayList<ScoreContribution>();
         for (ScoreContribution at = latest; at != null; at = at.earlier().orElse(null))

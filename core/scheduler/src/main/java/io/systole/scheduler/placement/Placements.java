@@ -9,25 +9,26 @@ import io.systole.scheduler.situation.NodeCondition;
 import java.util.List;
 import java.util.Optional;
 
-/// The placement of resources as far as it is decided. The answers change while placement is in progress.
+/// A view of the placement in progress, for the code that calculates colocations, capacity and promotions. Its results change as
+/// more resources are placed.
 public interface Placements {
-    /// Not processed yet. A resource that was processed may still have no node.
+    /// Whether placement has not processed the resource yet. A resource that was processed may still have no node.
     boolean isUnassigned(Resource resource);
 
     Optional<Node> node(Primitive resource);
 
-    /// The score the resource had for its node when it was placed there.
+    /// Returns the score that the resource had for its node when it was placed there.
     Score scoreWhenPlaced(Primitive resource);
 
     NodeScores scores(Resource resource);
 
-    /// Children in their current order. Clone instances are sorted while they are placed.
+    /// Returns the children in their current order. Clone instances are sorted while they are placed.
     List<? extends Resource> children(Resource resource);
 
-    /// For a collective the highest role of its primitives.
+    /// Returns the role before the transition; for a collective, the highest role of its primitives.
     Role currentRole(Resource resource);
 
-    /// The role decided so far; UNKNOWN: no particular one.
+    /// Returns the role decided so far; UNKNOWN means no particular one.
     Role nextRole(Resource resource);
 
     boolean isManaged(Resource resource);
@@ -36,6 +37,7 @@ public interface Placements {
 
     int priority(Resource resource);
 
+    /// Whether the resource is active before the transition.
     boolean isActive(Resource resource);
 
     /// Whether the resource, or a part of it, has a [FixedPlacement].
@@ -44,11 +46,12 @@ public interface Placements {
     /// Whether the resource, or a part of it, has a [Hold], which fixes its role as well.
     boolean keepsRole(Resource resource);
 
-    /// Whether it runs on exactly one node and has not failed.
+    /// Whether the resource runs on exactly one node and has not failed.
     boolean runsWithoutFailure(Resource resource);
 
     NodeCondition of(Node node);
 
+    /// Returns the ranking of nodes under the current load.
     NodeOrder order();
 
     /// Whether the node can run new resources, regardless of scores.
@@ -56,10 +59,10 @@ public interface Placements {
         return of(node).isUsable();
     }
 
-    /// Nodes that can't run new resources.
+    /// Returns the nodes that can't run new resources.
     List<Node> unusable();
 
-    /// Whether the node can run new resources and is not banned for this one.
+    /// Whether the node can run new resources, and these scores don't ban it.
     default boolean isOpen(Node node, NodeScores scores) {
         return scores.has(node) && !scores.of(node).isNegative() && isUsable(node);
     }

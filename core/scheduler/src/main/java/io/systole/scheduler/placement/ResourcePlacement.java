@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// The placement of one resource.
+/// The result of placement for one resource, as an [Assignment] stores it.
 ///
 /// @param node        where it will run; always empty for a collective
 /// @param current     its current role; an instance that may be promoted counts as unpromoted
@@ -31,7 +31,7 @@ public record ResourcePlacement(
         children = List.copyOf(children);
     }
 
-    /// The same with children sorted by instance number.
+    /// Returns a copy with the children sorted by instance number.
     ResourcePlacement numbered() {
         var sorted = new ArrayList<>(children);
         sorted.sort(Comparator.comparingInt(instance -> instance.instanceNumber().orElse(0)));
@@ -39,7 +39,7 @@ public record ResourcePlacement(
                 node, current, next, managed, blocked, priority, scores, exclusive, sorted);
     }
 
-    /// The same without these nodes.
+    /// Returns a copy without scores for these nodes.
     ResourcePlacement without(List<Node> excludedNodes) {
         var fewer = scores.copy();
         excludedNodes.forEach(fewer::remove);

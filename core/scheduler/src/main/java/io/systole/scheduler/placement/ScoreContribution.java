@@ -4,7 +4,7 @@ import io.systole.model.Score;
 import io.systole.scheduler.inventory.Node;
 import java.util.Optional;
 
-/// One contribution to a score, and its cause.
+/// One contribution to a resource's score for a node, with its cause. [NodeScores] records them to explain the score later.
 ///
 /// @param detail   the constraint, resource or attribute behind it; empty if the cause says everything
 /// @param earlier  the previous contribution, to any node of the same table
@@ -19,20 +19,20 @@ public record ScoreContribution(
         STICKINESS,
         FAILURES,
         MIGRATION,
-        /// It may only run where a location names the node.
+        /// The resource may only run where a location names the node.
         NOT_NAMED,
         NOT_FOR_REMOTE_NODES,
         BUNDLE,
-        /// A colocation with what it depends on.
+        /// A colocation in which the resource is the dependent.
         COLOCATION,
-        /// A colocation with what depends on it.
+        /// The preference of a colocated resource, usually a dependent.
         PARTNER,
         /// The node stays possible although a partner is banned there.
         KEPT,
         PROMOTION,
         /// Other instances of the clone.
         INSTANCE,
-        /// It shall be stopped.
+        /// The resource is to be stopped.
         ROLE,
         CAPACITY,
         /// A [Holds.Ban].

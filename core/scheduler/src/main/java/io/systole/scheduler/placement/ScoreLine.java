@@ -5,9 +5,9 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
 import java.util.Optional;
 
-/// A score at the moment when placement used it.
+/// A score at the moment when placement used it: one line of `systole simulate --show-scores`.
 public sealed interface ScoreLine {
-    /// What was being placed.
+    /// The kind of resource that was being placed.
     enum Stage {
         PRIMITIVE,
         GROUP,

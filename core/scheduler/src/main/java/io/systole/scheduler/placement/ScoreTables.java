@@ -7,13 +7,13 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 
-/// The scores of all resources before placement.
+/// The input of placement: the initial scores of all resources, and the restrictions that it must obey.
 ///
 /// @param tables    one table per resource, by resource index; placement works on copies
 /// @param exclusive by resource index: it may be probed, and may run, only where a location names the node
 /// @param locks     active shutdown locks
 /// @param findings  histories with obsolete locks
-/// @param holds     resources that are not placed but stay where they are
+/// @param holds     the fixed placements and bans
 public record ScoreTables(
         List<NodeScores> tables,
         BitSet exclusive,

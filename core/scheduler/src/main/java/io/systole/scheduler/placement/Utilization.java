@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The capacity of a node, or the needs of a resource.
+/// The utilization attributes of a node (its capacity) or of a resource (its needs), as immutable integers by name.
 ///
 /// Missing attributes count as 0. A value without any digits counts as the smallest integer, as in Pacemaker.
 public final class Utilization {
@@ -111,8 +111,8 @@ public final class Utilization {
         return true;
     }
 
-    /// Negative if this is more. Compares the number of attributes with more capacity with the number of those with
-    /// less.
+    /// Returns a negative number if this has more capacity than the other. Compares the number of attributes with more capacity
+    /// with the number of those with less.
     public int compareFreeCapacity(Utilization other) {
         int balance = 0;
         if (Arrays.equals(names, other.names)) {

@@ -3,7 +3,7 @@ package io.systole.scheduler.placement;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
 
-/// The capacity of a node before or after placement, or what a resource takes of it.
+/// One line of the utilization report: a node's capacity before or after placement, or the share that a resource takes.
 public sealed interface UtilizationLine {
     record Original(Node node, Utilization capacity) implements UtilizationLine {}
 

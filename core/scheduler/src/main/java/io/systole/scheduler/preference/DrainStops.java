@@ -41,7 +41,7 @@ final class DrainStops {
         }
     }
 
-    /// Where it is active, or was before it was stopped.
+    /// Returns the node where the resource is active, or was before it was stopped.
     private static Optional<Node> lastNode(
             Primitive primitive, Situation situation, Map<Primitive, Latest> latest) {
         if (situation.of(primitive).isActive()) return situation.currentNode(primitive);

@@ -17,11 +17,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The initial tables. In a symmetric cluster they contain every node that was known when the resource was read, with
-/// the node's own score. In an asymmetric cluster they are empty.
+/// Creates the score table of each resource, before any constraint is applied. In a symmetric cluster a table contains every node
+/// that was known when the resource was read, with the node's own score. In an asymmetric cluster it is empty.
 ///
-/// A bundle's nodes are created while the bundle is read. Resources that were read earlier know them only if the
-/// document lists them as nodes.
+/// A bundle's nodes are created while the bundle is read. Resources that were read earlier know them only if the CIB lists them
+/// as nodes.
 final class InitialScores {
     private static final Score INSIDE = new Score(500);
 
@@ -89,7 +89,7 @@ final class InitialScores {
         table.discover(node, ResourceDiscovery.ALWAYS);
     }
 
-    /// Whether it is, or belongs to, the instance inside a bundle's container.
+    /// Whether the resource is, or belongs to, the instance inside a bundle's container.
     static boolean isInsideBundleNode(Resource resource) {
         return resource instanceof Primitive
                 && resource.isBundled()

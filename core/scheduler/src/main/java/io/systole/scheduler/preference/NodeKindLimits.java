@@ -8,8 +8,8 @@ import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import java.util.Optional;
 
-/// Keeps connections, fence devices and resources that contain guest nodes on cluster nodes, and resources inside a
-/// guest on that guest.
+/// Restricts resources to the kind of node on which they can run. Connections, fence devices and resources that contain guest
+/// nodes stay on cluster nodes, and resources inside a guest node stay on it.
 final class NodeKindLimits {
     private NodeKindLimits() {}
 

@@ -12,8 +12,8 @@ import io.systole.scheduler.placement.ScoreTables;
 import io.systole.scheduler.situation.ScoreChange;
 import io.systole.scheduler.situation.Situation;
 
-/// Calculates the initial scores. They are added in the same order as in Pacemaker, which matters if sums reach
-/// infinity.
+/// Calculates the initial score of every resource for every node, as the input of placement. Scores are added in the same order
+/// as in Pacemaker, which matters if sums reach infinity.
 public final class Preferences {
     private Preferences() {}
 

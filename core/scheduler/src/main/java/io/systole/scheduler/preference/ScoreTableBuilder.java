@@ -11,7 +11,7 @@ import io.systole.scheduler.situation.Situation;
 import java.util.BitSet;
 import java.util.List;
 
-/// The score tables while they are being filled.
+/// Holds the score tables of all resources while [Preferences] and its steps fill them.
 final class ScoreTableBuilder {
     private final Inventory inventory;
     private final Situation situation;
@@ -72,7 +72,7 @@ final class ScoreTableBuilder {
         of(resource).add(node, situation.of(node).recordScore(), score, cause, detail);
     }
 
-    /// Adds to the children first.
+    /// Adds the score to the resource and all its descendants, the children first.
     void addDeep(Resource resource, Node node, Score score, Cause cause, String detail) {
         for (Resource child : resource.children()) addDeep(child, node, score, cause, detail);
         add(resource, node, score, cause, detail);

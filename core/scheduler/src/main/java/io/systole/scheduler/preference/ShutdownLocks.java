@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Makes a resource wait for its node if that was shut down cleanly (`shutdown-lock`).
+/// Implements `shutdown-lock`: a resource whose node was shut down cleanly is banned from all others, and waits for its return.
 final class ShutdownLocks {
     private final ScoreTableBuilder builder;
     private final Map<Resource, Lock> held = new LinkedHashMap<>();

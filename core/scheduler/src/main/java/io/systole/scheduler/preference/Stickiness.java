@@ -6,7 +6,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 
-/// Adds stickiness to the current node.
+/// Adds each resource's `resource-stickiness` to its score for the node where it runs.
 final class Stickiness {
     private Stickiness() {}
 

@@ -8,11 +8,11 @@ import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.situation.ResourceActivity;
 
-/// Keeps a resource where an unsettled migration of it must be settled first, and away from targets to which its
-/// migration has recently failed.
+/// Applies the state of migrations to the initial scores. A resource with an unsettled migration is confined to the node where
+/// that must be settled, and is banned from targets to which its migration has recently failed.
 ///
-/// If a migration only has to be finished, its scores affect colocated resources as usual. What must run with a resource that
-/// can't move at all is held instead, because a ban would stop it.
+/// If a migration only has to be finished, its scores affect colocated resources as usual. If a resource can't move at all, those
+/// that must run with it are held instead, because a ban would stop them.
 final class UnsettledMigrations {
     private UnsettledMigrations() {}
 
@@ -27,7 +27,7 @@ final class UnsettledMigrations {
             });
     }
 
-    /// The state's own words are about its target.
+    /// Returns the reason for the bans from other nodes. The description of a running migration would be about its target.
     private static String whyNotElsewhere(MigrationState state) {
         return switch (state) {
             case MigrationState.Copying _,

@@ -9,21 +9,25 @@ import io.systole.scheduler.placement.Placements;
 import io.systole.scheduler.placement.ScoreLine;
 import java.util.List;
 
-/// The placements, with what the choice of roles may change in them.
+/// The placement in progress, with the changes that the choice of promoted instances may make to it.
 public interface PromotionBuilder extends Placements {
 
     void changePriority(Resource resource, int priority);
 
     void changeScores(Resource resource, NodeScores scores);
 
+    /// Changes the role that the resource counts as having before the transition.
     void correctRole(Primitive resource, Role current);
 
+    /// Sets the role that the resource will have after the transition.
     void decideRole(Primitive resource, Role next);
 
-    /// The resource gets no node, even if it had one.
+    /// Leaves the resource without a node, even if it had one.
     void evict(Primitive resource);
 
+    /// Replaces the order of the clone's instances.
     void reorder(Clone clone, List<Resource> instances);
 
+    /// Records a score for the report of scores.
     void note(ScoreLine line);
 }

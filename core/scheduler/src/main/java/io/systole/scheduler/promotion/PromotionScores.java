@@ -25,7 +25,7 @@ public final class PromotionScores {
         this.placements = placements;
     }
 
-    /// Called before placement, so that instances prefer nodes where they have a high promotion score.
+    /// Adds the promotion scores to the instances' node scores before they are placed, so that they prefer nodes with a high one.
     public void addTo(Clone clone, PromotionBuilder builder) {
         for (Resource instance : clone.children()) {
             NodeScores scores = builder.scores(instance);
@@ -40,7 +40,7 @@ public final class PromotionScores {
         }
     }
 
-    /// Empty if no attribute has a score for the instance.
+    /// Returns the instance's promotion score on the node; empty if no attribute has one.
     Optional<Score> of(Resource instance, Node node) {
         if (!(instance instanceof Group group)) return ofPrimitive((Primitive) instance, node);
         Optional<Score> sum = Optional.empty();

@@ -32,9 +32,9 @@ import java.util.function.Function;
 
 /// Chooses the roles of a promotable clone's instances after they have been placed.
 ///
-/// Every instance gets a priority from its promotion score and from the locations and colocations for the role. The
-/// clone's own score for the node is added, and what dependents on the promoted role prefer. The instances with the
-/// highest priorities are promoted, as many as are allowed.
+/// Every instance gets a priority from its promotion score and from the locations and colocations for the role. The clone's own
+/// score for the node is added, and the preferences of resources colocated with the promoted role. The instances with the highest
+/// priorities are promoted, as many as are allowed.
 public final class RoleChoice {
     /// Whether instances may only keep their roles, because quorum is lost.
     public enum Quorum {
@@ -60,7 +60,7 @@ public final class RoleChoice {
     }
 
     /// @param placementOrder decides between instances that are otherwise equal
-    /// @param keepsRole whether the promoted instance stays so against a rival that its agent rates no higher
+    /// @param keepsRole whether the promoted instance keeps its role against a rival that its agent rates no higher
     public record Helpers(
             PromotionScores scores,
             ColocationScores colocationScores,
@@ -113,7 +113,7 @@ public final class RoleChoice {
         priorities.put(instance, next == Role.PROMOTED ? Score.INFINITY : priority(instance));
     }
 
-    /// First the bundle's in reverse order, then the clone's own.
+    /// Returns the bundle's locations in reverse order, then the clone's own.
     private List<Location> locationsOfClone() {
         var locations = new ArrayList<Location>();
         if (clone.parent().orElse(null) instanceof Bundle bundle)
@@ -124,9 +124,9 @@ public final class RoleChoice {
 
     private void addLocationScore(Resource instance, Location location, Node node) {
         if (location.role() != Role.PROMOTED) return;
-        for (Location.Wish wish : location.wishes()) {
-            if (wish.node() != node) continue;
-            setPriority(instance, priority(instance).plus(wish.score()));
+        for (Location.Wish nodeScore : location.wishes()) {
+            if (nodeScore.node() != node) continue;
+            setPriority(instance, priority(instance).plus(nodeScore.score()));
             return;
         }
     }

@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The actions of a plan that wait for the service in a VM.
+/// Finds the actions of a plan that must wait until the service in a starting VM answers its service check.
 ///
-/// The controller decides nothing while an operation runs. So the start of a VM with a check ends at once, and leaves a
-/// [ServiceWait]. What is ordered after that start is left out of the controller's graph until the wait is over.
+/// Pacemaker's controller decides nothing while an operation runs. So the start of a VM with a check ends at once, and leaves a
+/// [ServiceWait]. The actions that are ordered after that start are left out of the controller's graph until the wait is over.
 public final class AwaitedServices {
     private final ActionPlan plan;
     private final Situation situation;
@@ -70,12 +70,12 @@ public final class AwaitedServices {
                             .isPresent()) action.setMeta(ServiceWait.META, "background");
     }
 
-    /// What can't begin in this transition.
+    /// Returns the actions that can't begin in this transition.
     public Set<PlannedAction> actions() {
         return Collections.unmodifiableSet(waiting);
     }
 
-    /// The resources whose start or migration waits for a VM that is booting now.
+    /// Returns the waits, by the id of each resource whose start or migration waits for a VM that is booting now.
     public Map<String, ServiceWait> waits() {
         return Collections.unmodifiableMap(waits);
     }
@@ -104,7 +104,8 @@ public final class AwaitedServices {
         return situation.of(host).shuttingDown() || situation.of(host).unclean();
     }
 
-    /// Also by the orders that are not in the graph, because their first action is not due.
+    /// Maps each action to those ordered after it, also by orders that are not in the graph because their first action is not
+    /// due.
     private static Map<PlannedAction, List<PlannedAction>> followers(ActionPlan plan) {
         var followers = new HashMap<PlannedAction, List<PlannedAction>>();
         for (PlannedAction action : plan.actions())

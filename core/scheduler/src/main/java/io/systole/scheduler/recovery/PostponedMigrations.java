@@ -36,7 +36,7 @@ public final class PostponedMigrations {
         this.migrating = analysis.migrating().stream().filter(this::canWait).toList();
     }
 
-    /// The holds to try: for all voluntary migrations, then only for those that no urgent work waits for.
+    /// Returns the sets of holds to try: for all voluntary migrations, then only for those that no urgent work waits for.
     public List<List<Hold>> forUrgentWork() {
         if (urgent.works().isEmpty()) return List.of();
         Optional<UrgentWork> any = urgent.first(Set.of());
@@ -67,7 +67,7 @@ public final class PostponedMigrations {
                                 _ -> Optional.of(new UrgentWork.Recovery(down.baseId()))));
     }
 
-    /// A repeated monitor takes only seconds, so even a shutdown waits for it.
+    /// Whether a shutdown waits, too. It does only for repeated monitors, which take seconds.
     public boolean delaysShutdown() {
         var others =
                 urgent.works().values().stream()
@@ -77,7 +77,7 @@ public final class PostponedMigrations {
                 && others.stream().allMatch(UrgentWork.RepeatedMonitor.class::isInstance);
     }
 
-    /// Also the other VMs on drained hosts, which would take the room that has become free.
+    /// Returns the migrating VMs and the others on their drained hosts, which would take the room that has become free.
     private Stream<Primitive> withQueued() {
         var queued =
                 migrating.stream()
@@ -119,7 +119,7 @@ public final class PostponedMigrations {
                 && (!source.shuttingDown() || delaysShutdown());
     }
 
-    /// By a drain, a ban or a pin. Nobody waits for any other move.
+    /// Whether a drain, a ban or a pin has requested the move. Nobody waits for any other move.
     private boolean isRequested(Primitive vm) {
         var assignment = analysis.assignment();
         return situation.of(source(vm)).isDrained()

@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The actions of a plan that are [UrgentWork].
+/// Finds the actions of a plan that are [UrgentWork]: fencings, recoveries, repeated monitors, probes for VMs in doubt, and
+/// shutdowns. [PostponedMigrations] lets voluntary migrations give way to them.
 public final class UrgentActions {
     /// A resource with more failures may fail in each transition. A failed start counts as INFINITY by default.
     private static final int MAX_FAILURES = 3;
@@ -49,7 +50,7 @@ public final class UrgentActions {
                         new UrgentWork.Shutdown(action.node().orElseThrow().name().value()));
     }
 
-    /// Also those that are left out only until a half-done migration has ended.
+    /// Adds the recoveries, including those that are left out only until a half-done migration has ended.
     private void addRecoveries(ActionPlan possible) {
         Set<PlannedAction> recoveries = Recoveries.in(paths, situation);
         for (PlannedAction action : paths.chosen(Recoveries::bringsUp))
@@ -86,7 +87,7 @@ public final class UrgentActions {
                 : Optional.empty();
     }
 
-    /// Fencings come first, then recoveries.
+    /// Returns the urgent actions with their work. Fencings come first, then recoveries.
     public Map<PlannedAction, UrgentWork> works() {
         return Collections.unmodifiableMap(works);
     }
@@ -100,7 +101,7 @@ public final class UrgentActions {
                 .min(Comparator.comparing(it -> it instanceof UrgentWork.Shutdown));
     }
 
-    /// Whether it has all the work of another plan.
+    /// Whether this plan has all the urgent work of another.
     public boolean includes(UrgentActions other) {
         return new HashSet<>(works.values()).containsAll(other.works.values());
     }
@@ -120,7 +121,8 @@ public final class UrgentActions {
                                         .isPresent()));
     }
 
-    /// The actions that may be due in each transition, and those that wait for them. The CIB doesn't show whether a fencing keeps failing.
+    /// Returns the actions that may be due in each transition, and those that wait for them. The CIB doesn't show whether a
+    /// fencing keeps failing.
     Set<PlannedAction> possiblyEndless() {
         return paths.from(
                 paths.chosen(it ->
