@@ -24,11 +24,11 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.NetworkConnector;
 import org.eclipse.jetty.server.Server;
 
-/// Serves a cluster over HTTP.
+/// The HTTP server for a cluster's API and web UI, built on Javalin and Jetty. `systoled` and `systole dev` run it.
 public final class ApiServer implements AutoCloseable {
     private static final long STOP_MILLIS = 3000;
 
-    /// They report each start and stop. A logger without references is discarded, with its level.
+    /// These loggers report each start and stop. The field keeps them alive: an unreferenced logger is discarded, with its level.
     private static final List<Logger> LOGS =
             List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("io.javalin"));
 
@@ -42,9 +42,9 @@ public final class ApiServer implements AutoCloseable {
         this.javalin = javalin;
     }
 
-    /// Returns when the server answers.
+    /// Starts the server, and returns when it accepts requests.
     public static ApiServer start(
-            ServedCluster cluster, List<Listener> listeners, Authenticator signIn) {
+            ServedCluster cluster, List<Listener> listeners, Authenticator authenticator) {
         for (Logger logger : LOGS) logger.setLevel(Level.WARNING);
         var feed =
                 ClusterFeed.start(
@@ -52,7 +52,7 @@ public final class ApiServer implements AutoCloseable {
         var questions = new QueryExecutor();
         var users =
                 new Users((user, password) ->
-                        signIn.withPassword(user, password)
+                        authenticator.withPassword(user, password)
                                 .map(role -> CallerIdentifier.user(user, role)));
         List<Route> routes =
                 Api.routes(
@@ -63,11 +63,11 @@ public final class ApiServer implements AutoCloseable {
                         users,
                         cluster.host(),
                         user -> operated(cluster, user));
-        var gate = new RequestGuard(new CallerIdentifier(signIn, users));
+        var guard = new RequestGuard(new CallerIdentifier(authenticator, users));
         var javalin =
                 Javalin.create(config -> {
                     configure(config, listeners);
-                    addRoutes(config, routes, gate);
+                    addRoutes(config, routes, guard);
                 });
         var server = new ApiServer(feed, questions, javalin);
         try {
@@ -109,23 +109,23 @@ public final class ApiServer implements AutoCloseable {
             config.jetty.addConnector((server, http) -> Connectors.of(listener, server, http));
     }
 
-    private static void addRoutes(JavalinConfig config, List<Route> routes, RequestGuard gate) {
+    private static void addRoutes(JavalinConfig config, List<Route> routes, RequestGuard guard) {
         for (Route route : routes)
             config.routes.addHttpHandler(
                     HandlerType.findOrCreate(route.verb().name()),
                     route.path(),
-                    context -> gate.handle(context, route));
-        config.routes.get("/", context -> gate.handlePage(context, ""));
+                    context -> guard.handle(context, route));
+        config.routes.get("/", context -> guard.handlePage(context, ""));
         for (HandlerType method : List.of(HandlerType.GET, HandlerType.HEAD))
             config.routes.addHttpHandler(
                     method,
                     "/<path>",
-                    context -> gate.handlePage(context, context.pathParam("path")));
+                    context -> guard.handlePage(context, context.pathParam("path")));
         config.routes.exception(
-                NotFoundResponse.class, (_, context) -> gate.handleUnknown(context));
+                NotFoundResponse.class, (_, context) -> guard.handleUnknown(context));
     }
 
-    /// Listens at one more place.
+    /// Adds a listener to the running server.
     ///
     /// @throws IOException if that can't be done, for example because the port is taken
     public void listen(Listener listener) throws IOException {
@@ -143,14 +143,14 @@ public final class ApiServer implements AutoCloseable {
         server.manage(connector);
     }
 
-    /// The port of the first listener that has one.
+    /// Returns the port of the first listener that has one.
     public int port() {
         for (var connector : javalin.jettyServer().server().getConnectors())
             if (connector instanceof NetworkConnector it) return it.getLocalPort();
         throw new IllegalStateException("the server listens on no port");
     }
 
-    /// Requests get a moment to end. Then their connections are closed.
+    /// Stops the server. Running requests get a moment to end, and then their connections are closed.
     @Override
     public void close() {
         feed.close();

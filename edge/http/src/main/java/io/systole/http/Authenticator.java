@@ -4,14 +4,14 @@ import io.systole.control.access.UserRole;
 import io.systole.http.api.User;
 import java.util.Optional;
 
-/// Knows the users of the cluster, and what they may do.
+/// Verifies passwords and looks up the roles of users, for the [ApiServer].
 ///
-/// It is called by several threads at once, and may take its time.
+/// It is called by several threads at once, and may block.
 public interface Authenticator {
-    /// As this user the daemon of another host signs in.
+    /// The user name with which the daemon of another host signs in.
     String DAEMON = User.DAEMON;
 
-    /// Knows nobody.
+    /// Rejects all users.
     Authenticator NOBODY =
             new Authenticator() {
                 @Override
@@ -25,12 +25,13 @@ public interface Authenticator {
                 }
             };
 
-    /// Somebody who signs in from anywhere.
+    /// Verifies the password of a user who signs in over the network, and returns the user's role.
     ///
     /// @return empty if the password is wrong
     Optional<UserRole> withPassword(String user, String password);
 
-    /// What a user may do now who has signed in, or calls through the UNIX socket and so needs no password. Asked for each request.
+    /// Returns the present role of a user who has signed in, or who calls through the UNIX socket and so needs no password. It is
+    /// called for each request.
     ///
     /// @return empty if the user is not let in
     Optional<UserRole> ofThisHost(String user);

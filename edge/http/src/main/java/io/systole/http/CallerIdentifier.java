@@ -13,13 +13,13 @@ import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.ConnectionMetaData;
 
-/// Finds out who calls.
+/// Identifies the user of an HTTP request: by the peer of the UNIX socket, by a session cookie, or by basic authentication.
 record CallerIdentifier(Authenticator signIn, Users users) {
     static final String COOKIE = "systole";
 
     private static final String ROOT = "root";
 
-    /// Empty if nobody is signed in who may see the cluster.
+    /// Returns the user, or empty if nobody is signed in who may see the cluster.
     Optional<User> of(Context context) {
         return switch (Connectors.kind(connection(context).getConnector())) {
             case LOOPBACK -> Optional.of(new User(System.getProperty("user.name"), true));

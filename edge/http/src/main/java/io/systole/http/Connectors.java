@@ -16,9 +16,9 @@ import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
-/// Makes what Jetty listens with.
+/// Creates the Jetty connector for a [Listener].
 final class Connectors {
-    /// More is not kept for a client that does not read.
+    /// Limits the bytes that are buffered for a client that does not read.
     private static final int SEND_BUFFER = 200_000;
 
     private static final int MOST_CONNECTIONS = 2000;

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// A request as Javalin has read it.
+/// Adapts a Javalin request to [ApiRequest], and checks the type and length of its body.
 ///
 /// @param expected what its body must contain
 record JavalinRequest(Context context, Optional<User> caller, Content expected)
@@ -51,7 +51,7 @@ record JavalinRequest(Context context, Optional<User> caller, Content expected)
         };
     }
 
-    /// Pages of other sites can't send such a type unasked.
+    /// Requires the content type, which pages of other sites can't send without a CORS preflight.
     private String body(String type, int longest) {
         String given = header("Content-Type").orElse("").split(";", 2)[0];
         if (!given.strip().equalsIgnoreCase(type))

@@ -9,7 +9,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/// Answers what is no HTTP. Jetty closes the connection afterwards, so the caller is told.
+/// Jetty's error handler for requests that are no valid HTTP. Jetty then closes the connection, so the response announces that.
 final class MalformedRequests implements Request.Handler {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {

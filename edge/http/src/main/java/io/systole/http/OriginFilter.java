@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Refuses what a page of another site makes a browser send.
+/// Refuses requests that a page of another site makes a browser send: cross-site request forgery and DNS rebinding.
 final class OriginFilter {
     private static final Set<String> HARMLESS = Set.of("GET", "HEAD");
 
-    /// With or without a port.
+    /// Matches the names of the loopback interface, with or without a port.
     private static final Pattern THIS_COMPUTER =
             Pattern.compile("(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
 
@@ -18,7 +18,7 @@ final class OriginFilter {
 
     static void check(Context context) {
         String host = Optional.ofNullable(context.header("Host")).orElse("");
-        // A foreign name that leads to this computer is a trick: there nobody signs in.
+        // Nobody signs in on the loopback port, so a foreign name that leads there is an attack.
         boolean isLoopback =
                 Connectors.kind(CallerIdentifier.connection(context).getConnector())
                         == Connectors.Kind.LOOPBACK;

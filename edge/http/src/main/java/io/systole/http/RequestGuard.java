@@ -12,11 +12,12 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 
-/// Lets requests in, or refuses them.
+/// Wraps each HTTP request: it sets the security headers, checks the origin and the caller's rights, runs the [Route], and turns
+/// failures into error responses.
 record RequestGuard(CallerIdentifier callers) {
     private static final System.Logger LOG = System.getLogger(RequestGuard.class.getName());
 
-    /// The page may load nothing from elsewhere, and run no script that is written into it.
+    /// The web UI may load nothing from other origins, and run no inline script.
     private static final String CONTENT_SECURITY_POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; connect-src 'self';"
                     + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
@@ -33,14 +34,14 @@ record RequestGuard(CallerIdentifier callers) {
                     var call = new JavalinRequest(context, caller, route.takes());
                     if (route.access() != Access.EVERYBODY) call.user();
                     if (route.access() == Access.OPERATORS) call.user().checkMayChange();
-                    ApiResponse answer = route.handler().answer(call);
+                    ApiResponse response = route.handler().answer(call);
                     skipBody(context);
                     ResponseWriter.send(
-                            context, answer, () -> callers.mayStillSee(context, call.user()));
+                            context, response, () -> callers.mayStillSee(context, call.user()));
                 });
     }
 
-    /// A path or a method that there is not.
+    /// Answers a request for an unknown path or method.
     void handleUnknown(Context context) {
         secure(context);
         refuse(context, unknown(context));
@@ -59,7 +60,7 @@ record RequestGuard(CallerIdentifier callers) {
                 "/v1/openapi.json lists all paths.");
     }
 
-    /// Everybody may load the page: it shows nothing before somebody has signed in.
+    /// Serves a file of the web UI. That needs no sign-in: the UI shows nothing until the user has signed in.
     void handlePage(Context context, String path) throws IOException {
         Optional<PageFile> file = WebUiFiles.find(path);
         if (file.isEmpty()) {
@@ -105,7 +106,7 @@ record RequestGuard(CallerIdentifier callers) {
         }
     }
 
-    /// Who has lost all rights can still sign out, or sign in as another user.
+    /// A user who has lost all rights can still sign out, or sign in as another user.
     private Optional<User> caller(Context context, Access access) {
         try {
             return callers.of(context);
@@ -120,7 +121,7 @@ record RequestGuard(CallerIdentifier callers) {
         send(context, refusal.problem());
     }
 
-    /// With a body that nobody has read, the connection would be closed before the answer has arrived.
+    /// With an unread body, the connection would be closed before the response has arrived.
     private static void skipBody(Context context) {
         try {
             context.bodyInputStream().skip(LONGEST_SKIPPED);

@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
 
-/// Sends answers.
+/// Writes an [ApiResponse] or a file of the web UI as an HTTP response.
 final class ResponseWriter {
     private ResponseWriter() {}
 
-    /// @param isAllowed asked before each part of an answer that does not end
+    /// @param isAllowed tested before each part of an event stream
     static void send(Context context, ApiResponse answer, BooleanSupplier isAllowed)
             throws IOException, InterruptedException {
         context.header("Cache-Control", "no-store");
@@ -40,7 +40,7 @@ final class ResponseWriter {
         }
     }
 
-    /// It ends with the browser.
+    /// Returns a session cookie, which ends when the browser is closed.
     private static Cookie cookie(String token, boolean isSecure) {
         var cookie = new Cookie(CallerIdentifier.COOKIE, token);
         cookie.setPath("/");
@@ -51,7 +51,7 @@ final class ResponseWriter {
         return cookie;
     }
 
-    /// Returns when the reader has gone, can't follow, or has lost the right to.
+    /// Streams events until the client disconnects, falls behind or loses its permission.
     private static void send(Context context, EventReader reader, BooleanSupplier isAllowed)
             throws IOException, InterruptedException {
         var response = context.res();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The files of the web page, which are bundled with the program.
+/// Loads the static files of the web UI from the class path.
 final class WebUiFiles {
     /// No part of a path begins with a dot, so none leads out of the directory.
     private static final Pattern PATH = Pattern.compile("(\\w[\\w.-]*/)*\\w[\\w.-]*\\.\\w+");
@@ -23,13 +23,13 @@ final class WebUiFiles {
                     "woff2", "font/woff2",
                     "txt", "text/plain; charset=utf-8");
 
-    /// @param tag differs when the content differs, as a header has it
+    /// @param tag the quoted ETag, a hash of the content
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record PageFile(String type, byte[] content, String tag) {}
 
     private WebUiFiles() {}
 
-    /// @param path without a slash at its beginning; empty for the page itself
+    /// @param path without a leading slash; empty for `index.html`
     static Optional<PageFile> find(String path) throws IOException {
         if (path.isEmpty()) return find("index.html");
         String type = TYPES.get(path.substring(path.lastIndexOf('.') + 1));

@@ -1,4 +1,4 @@
-/// The API and the web page of a cluster: starts the server, and says who may call it.
+/// The HTTP server for a cluster's API and web UI, with its listeners and its authentication of callers.
 @NullMarked
 package io.systole.http;
 

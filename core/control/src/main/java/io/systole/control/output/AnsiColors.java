@@ -1,6 +1,6 @@
 package io.systole.control.output;
 
-/// Colours for a terminal, or none.
+/// Colours text for a terminal with ANSI escape codes, or leaves it plain.
 public enum AnsiColors {
     NONE {
         @Override

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Rows of text as a table.
+/// Formats rows of text as a table with aligned columns.
 public final class Columns {
     /// A longer cell, such as an error message, shifts the rest of its own row only.
     private static final int WIDEST = 80;
@@ -34,7 +34,7 @@ public final class Columns {
         return text.toString();
     }
 
-    /// The same, but the cells of the widest columns continue in further rows if the table would be wider.
+    /// Like [#of], but wraps the cells of the widest columns if the table would exceed `width`.
     public static String within(int width, List<List<String>> rows) {
         var widths = new ArrayList<Integer>();
         for (int column = 0; column < rows.getFirst().size(); column++) {

@@ -19,17 +19,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A command that only reads the cluster, and prints its answer once.
+/// A command that only reads the cluster and prints its answer once: `status`, `why`, `why-not`, or the names for shell
+/// completion. The command line and `systoled` run the same code for it.
 public sealed interface Query {
-    /// As typed: the command, then its arguments.
+    /// Returns the command and its arguments, as typed.
     List<String> words();
 
-    /// For programs.
+    /// Returns the answer as data, for JSON output.
     Object data(OperatedCluster cluster);
 
+    /// Returns the answer as text, for a terminal.
     String text(OperatedCluster cluster, Display display, AnsiColors colors);
 
-    /// Why it has no answer: a name that the cluster does not know.
+    /// Returns an error message if the query has a name that the cluster does not know.
     Optional<String> objection(Snapshot cluster);
 
     static Optional<Query> of(List<String> words) {
@@ -91,12 +93,12 @@ public sealed interface Query {
         @Override
         public Object data(OperatedCluster cluster) {
             Snapshot now = cluster.snapshot();
-            var troubles = cluster.cluster().leftoverDomains();
+            var leftovers = cluster.cluster().leftoverDomains();
             var reports =
                     hosts(now).contains(name)
                             ? List.of(WhyReport.of(cluster.view(), new NodeName(name)))
                             : WhyReport.of(now, name);
-            return reports.stream().map(it -> it.with(troubles)).toList();
+            return reports.stream().map(it -> it.with(leftovers)).toList();
         }
 
         @Override

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The status of hosts and virtual machines, a line each.
+/// Formats the output of `systole status`, with one line for each host and VM.
 public final class StatusTable {
     private static final int BAR = 24;
     private static final int MOST_FINDINGS = 10;
@@ -41,11 +41,11 @@ public final class StatusTable {
         this.ink = ink;
         int widest = 4;
         for (HostStatus host : hosts) widest = Math.max(widest, host.name().value().length());
-        for (VmRow machine : machines) widest = Math.max(widest, machine.name().length());
+        for (VmRow vm : machines) widest = Math.max(widest, vm.name().length());
         this.width = widest + 2;
     }
 
-    /// The answer to `systole status`.
+    /// Returns the whole output: the protection, the tables and the notes.
     public static String of(
             ClusterStatus status, ClusterView view, AnsiColors ink, Display display) {
         var machines = status.machines().stream().map(it -> VmRow.of(it, status)).toList();
@@ -56,7 +56,7 @@ public final class StatusTable {
                 .filter(it -> !status.protection().remedy().equals(Optional.of(it)))
                 .ifPresent(lines::add);
         status.hosts().forEach(host -> host.quorumNote().ifPresent(lines::add));
-        status.troubles().forEach(trouble -> lines.add(trouble.sentence()));
+        status.troubles().forEach(leftover -> lines.add(leftover.sentence()));
         List<VmFinding> findings =
                 VmFinding.merged(status.findings()).stream()
                         .filter(it -> !it.describe().equals(status.protection().reason()))
@@ -71,15 +71,15 @@ public final class StatusTable {
         status.failures().forEach(failure -> lines.add(failure.sentence()));
         EditedDefinitions.reminder(view.document()).ifPresent(lines::add);
         ResourceRelease.reminder(view.document()).ifPresent(lines::add);
-        // Those of a group are those of each member.
+        // The pins of a group appear in each of its members.
         status.resources().stream()
                 .flatMap(resource ->
                         resource.wishes().stream()
-                                .map(wish ->
-                                        wish.describe(resource.group().orElse(resource.id()))
-                                                + elsewhere(resource, wish)))
+                                .map(pin ->
+                                        pin.describe(resource.group().orElse(resource.id()))
+                                                + elsewhere(resource, pin)))
                 .distinct()
-                .forEach(wish -> lines.add(wish + "."));
+                .forEach(pin -> lines.add(pin + "."));
         return new WrappedText(display)
                 .lines(status.protection().sentence())
                 .verbatim(
@@ -90,14 +90,14 @@ public final class StatusTable {
                 .toString();
     }
 
-    private static String elsewhere(PlacedResource resource, PlacementPin wish) {
+    private static String elsewhere(PlacedResource resource, PlacementPin pin) {
         return resource.host()
-                .filter(host -> wish.kind() == PlacementPin.Kind.PIN && !host.equals(wish.host()))
+                .filter(host -> pin.kind() == PlacementPin.Kind.PIN && !host.equals(pin.host()))
                 .map(host -> ", but is on " + host)
                 .orElse("");
     }
 
-    /// With the reasons why hosts can't be emptied.
+    /// Returns the tables, and the reasons why hosts can't be emptied.
     public List<String> lines() {
         var lines = rows(List.of(), List.of());
         lines.addAll(obstacles(true));
@@ -146,7 +146,7 @@ public final class StatusTable {
     private String machinesOn(NodeName host) {
         long count =
                 machines.stream()
-                        .filter(machine -> machine.host().filter(host::equals).isPresent())
+                        .filter(vm -> vm.host().filter(host::equals).isPresent())
                         .count();
         return count == 0 ? "" : " · " + count + (count == 1 ? " VM" : " VMs");
     }
@@ -155,7 +155,7 @@ public final class StatusTable {
         return lines(machines);
     }
 
-    /// Where there are more machines than lines, those to which something happens come first.
+    /// Returns the VM table for `room` lines. If not all VMs fit, those that are not simply running come first.
     public List<String> machines(int room) {
         if (machines.size() < room) return machines();
         var shown =
@@ -176,15 +176,15 @@ public final class StatusTable {
     private List<String> lines(List<VmRow> shown) {
         var lines = new ArrayList<String>();
         lines.add(ink.faint(padded("VM") + padded("HOST") + "STATE"));
-        for (VmRow machine : shown)
+        for (VmRow vm : shown)
             lines.add(
-                    padded(machine.name())
-                            + padded(machine.host().map(NodeName::value).orElse("–"))
-                            + state(machine));
+                    padded(vm.name())
+                            + padded(vm.host().map(NodeName::value).orElse("–"))
+                            + state(vm));
         return lines;
     }
 
-    /// Services and clones. The members of a group that fare alike share a line.
+    /// Returns the table of services and clones. Members of a group with the same hosts and state share a line.
     private List<String> others(List<PlacedResource> resources) {
         record Alike(String whole, List<NodeName> hosts, PlacedResource.State state) {}
         var alike = new LinkedHashMap<Alike, List<PlacedResource>>();
@@ -217,17 +217,17 @@ public final class StatusTable {
         return ("\n" + Columns.of(rows)).lines().toList();
     }
 
-    private String state(VmRow machine) {
-        return word(machine) + machine.note().map(note -> ", " + note).orElse("");
+    private String state(VmRow vm) {
+        return word(vm) + vm.note().map(note -> ", " + note).orElse("");
     }
 
-    private String word(VmRow machine) {
-        return switch (machine.state()) {
-            case RUNNING -> machine.isSuspended() ? ink.bad("suspended") : ink.good("running");
+    private String word(VmRow vm) {
+        return switch (vm.state()) {
+            case RUNNING -> vm.isSuspended() ? ink.bad("suspended") : ink.good("running");
             case MIGRATING ->
-                    ink.busy("migrating" + target(machine))
-                            + share(machine)
-                            + machine.details().stream()
+                    ink.busy("migrating" + target(vm))
+                            + share(vm)
+                            + vm.details().stream()
                                     .map(", "::concat)
                                     .collect(Collectors.joining());
             case UNHEALTHY -> ink.bad("unhealthy");
@@ -240,7 +240,7 @@ public final class StatusTable {
         };
     }
 
-    /// `empty · may be shut down`
+    /// Returns the host's state, such as `empty · may be shut down`.
     private String brief(HostStatus host) {
         String remaining = host.drain().map(it -> String.join(", ", it.remaining())).orElse("");
         String stay =
@@ -277,16 +277,16 @@ public final class StatusTable {
         };
     }
 
-    private static String target(VmRow machine) {
-        return machine.target().map(host -> " to " + host).orElse("");
+    private static String target(VmRow vm) {
+        return vm.target().map(host -> " to " + host).orElse("");
     }
 
-    private String share(VmRow machine) {
-        if (machine.share().isEmpty())
-            return machine.lasted().map(it -> ", for " + it.toSeconds() + " s").orElse("");
-        int percent = machine.share().get();
+    private String share(VmRow vm) {
+        if (vm.share().isEmpty())
+            return vm.lasted().map(it -> ", for " + it.toSeconds() + " s").orElse("");
+        int percent = vm.share().get();
         int full = percent * BAR / 100;
-        int gap = width - machine.target().map(host -> host.value().length()).orElse(0);
+        int gap = width - vm.target().map(host -> host.value().length()).orElse(0);
         return " ".repeat(Math.max(1, gap))
                 + ink.busy("█".repeat(full))
                 + ink.faint("░".repeat(BAR - full))

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What `StatusTable` shows of a virtual machine.
+/// The data for one VM's line in a [StatusTable].
 ///
 /// @param target where it migrates to
 /// @param share  how much of the migration is done, in percent, if known
@@ -50,36 +50,36 @@ public record VmRow(
         return of(resource, resource.note(), Optional.empty(), false);
     }
 
-    static VmRow of(PlacedResource machine, ClusterStatus status) {
+    static VmRow of(PlacedResource vm, ClusterStatus status) {
         String summary = status.protection().sentence();
         return of(
-                machine,
-                machine.note().map(it -> hasNote(summary, machine.id(), it) ? "see above" : it),
-                machine.migration()
+                vm,
+                vm.note().map(it -> hasNote(summary, vm.id(), it) ? "see above" : it),
+                vm.migration()
                         .map(it -> Duration.between(it.began(), status.at()))
                         .filter(Duration::isPositive),
-                LeftoverDomain.about(machine.id(), status.troubles()).stream()
+                LeftoverDomain.about(vm.id(), status.troubles()).stream()
                                 .anyMatch(it -> it.kind() == LeftoverDomain.Kind.SUSPENDED)
                         || status.findings().stream()
                                 .anyMatch(it ->
                                         it.kind() == VmFinding.Kind.PAUSED
-                                                && it.resource().equals(machine.id())));
+                                                && it.resource().equals(vm.id())));
     }
 
     private static VmRow of(
-            PlacedResource machine,
+            PlacedResource vm,
             Optional<String> note,
             Optional<Duration> lasted,
             boolean isSuspended) {
         return new VmRow(
-                machine.id(),
-                machine.host(),
-                machine.state(),
-                machine.migration().map(Migration::to),
-                machine.migration().flatMap(Migration::share).map(share -> (int) (share * 100)),
+                vm.id(),
+                vm.host(),
+                vm.state(),
+                vm.migration().map(Migration::to),
+                vm.migration().flatMap(Migration::share).map(share -> (int) (share * 100)),
                 note,
                 lasted,
-                machine.migration().map(VmRow::details).orElse(List.of()),
+                vm.migration().map(VmRow::details).orElse(List.of()),
                 isSuspended);
     }
 

@@ -7,14 +7,14 @@ import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 
-/// What would follow from a supposition, with a timetable: the plan as the API reports it.
+/// The simulated outcome of a [WhatIf], with estimated times: the plan as the API reports it.
 ///
 /// @param takes     estimated seconds until all is done
 /// @param refusals  why the requests would be refused, as sentences; not those of drains
-/// @param cancelled what a drain that ends has not moved yet, and no longer moves
-/// @param pinned    what leaves the host to which it is pinned
+/// @param cancelled the resources that a drain has not moved yet, and that stay because it is ended
+/// @param pinned    the resources that leave the host to which they are pinned
 /// @param notes     what else the operator should know, as sentences
-/// @param command   what does the same, if it can be done
+/// @param command   the command line that makes these requests, if there is one
 /// @param after     the cluster when all is done
 /// @param changes   for a rollback: what it changes in the configuration, line by line
 public record PlanReport(
@@ -41,7 +41,7 @@ public record PlanReport(
 
     /// @param starts estimated seconds from the beginning
     /// @param takes  estimated seconds
-    /// @param fails  as supposed: it runs on where it is, unless an outage follows. A later step reports the next attempt
+    /// @param fails  a simulated failure: the VM stays where it is, unless an outage follows. A later step has the next attempt
     /// @param reason sentences, each the reason of the one before
     public record PlannedStep(
             String vm,
@@ -68,7 +68,7 @@ public record PlanReport(
     public record Blocker(
             String vm, NodeName host, String reason, List<String> remedies, String kind) {}
 
-    public static PlanReport of(Snapshot cluster, WhatIf what) {
-        return new WhatIfPlanner(cluster, what).make();
+    public static PlanReport of(Snapshot cluster, WhatIf whatIf) {
+        return new WhatIfPlanner(cluster, whatIf).make();
     }
 }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What a transition moves and interrupts, with times from the beginning of the whole plan.
+/// The moves and outages of one simulated transition of a [WhatIfPlanner]. Times count from the beginning of the whole plan.
 record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, Duration ends) {
     /// @param resources those that are reported
     /// @param failing   resources whose live migration fails, which ends the transition
@@ -87,7 +87,7 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
                                 ? Manner.START
                                 : start.isEmpty() ? Manner.STOP : Manner.RESTART;
         boolean fails = isLive && isFailing;
-        // The simulator begins with it.
+        // The simulator runs the failing migration first.
         Duration starts = fails ? begins : begins.plus(first.get().begins());
         return Optional.of(
                 new PlannedStep(

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /// The plan of a maintenance run. Each host is planned from the simulated state that the hosts before it leave.
 ///
-/// @param isForced the operator overrides the pre-flight checks for its drains
+/// @param isForced the operator overrides the prechecks for its drains
 public record RunPlan(List<Turn> turns, boolean isForced) {
     public record Turn(NodeName host, ChangePlan drain, ChangePlan refill) {
         private Stream<String> interrupted() {
@@ -37,7 +37,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         }
     }
 
-    /// Of a new run.
+    /// Plans a new run.
     public static RunPlan of(Snapshot cluster, List<NodeName> hosts, boolean isForced) {
         var turns = new ArrayList<Turn>();
         Snapshot state = cluster;
@@ -50,7 +50,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         return new RunPlan(List.copyOf(turns), isForced);
     }
 
-    /// Of the hosts whose turn has not begun. The current host is assumed to come back.
+    /// Plans the hosts whose turn has not begun. The current host is assumed to come back.
     public static RunPlan ofRest(Snapshot cluster) {
         Optional<NodeName> current = MaintenanceRun.current(cluster.document());
         var hosts = new ArrayList<>(MaintenanceRun.remaining(cluster.document()));
@@ -83,7 +83,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .orElse(Verdict.NOTHING);
     }
 
-    /// Why the run would get stuck at one of its hosts.
+    /// Returns why the run would get stuck at one of its hosts.
     public Optional<String> obstacle() {
         return turns.stream()
                 .flatMap(it -> obstacle(it.drain(), List.of(it.host())).stream())
@@ -126,7 +126,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .toList();
     }
 
-    /// The whole run in one report: each drain, and the return after it.
+    /// Returns the whole run in one report: each drain, and the return after it.
     public PlanReport report(Snapshot cluster) {
         var parts = new ArrayList<>(reports());
         for (Turn turn : turns)
@@ -164,7 +164,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
 
     // ---- Consent.
 
-    /// The resources that would be interrupted, without those that the run in this document has consent for.
+    /// Returns the resources that would be interrupted, except those for which the run in this CIB has consent.
     public List<String> interrupted(Element run) {
         return turns.stream()
                 .flatMap(turn ->
@@ -174,7 +174,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .toList();
     }
 
-    /// Likewise.
+    /// Returns the pins that would be overridden, except those for which the run in this CIB has consent.
     public List<OverriddenPin> overriddenPins(Element run) {
         return turns.stream()
                 .flatMap(turn ->
@@ -191,7 +191,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         return "pin:" + pin.resource();
     }
 
-    /// Notes the operator's consent to this plan.
+    /// Records the operator's consent to this plan in the CIB.
     public Element acceptedIn(Element run) {
         Element changed = isForced ? RunOptions.forced(run) : run;
         for (Turn turn : turns) {

@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/// When the steps of a transition would begin and end, if each took as long as the last time.
+/// The estimated begin and end of each step of a transition, if each takes its usual time ([UsualDurations]).
 ///
 /// @param steps operations of resources, in the order in which they begin
 record Timetable(List<TimedStep> steps, Duration takes) {

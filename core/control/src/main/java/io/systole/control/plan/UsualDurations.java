@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// How long operations take: as long as the hosts have recorded of the last one, or else an estimate.
+/// Estimates for a [Timetable] how long operations take: the longest duration in the hosts' histories, or else a default.
 final class UsualDurations {
     private static final Duration MIGRATION = Duration.ofSeconds(30);
     private static final Duration START = Duration.ofSeconds(15);

@@ -7,7 +7,7 @@ import io.systole.model.NodeName;
 import java.util.Collection;
 import java.util.List;
 
-/// Changes and failures that are only supposed, to see what would follow.
+/// A set of requests and failures that are only simulated. [PlanReport#of] computes what would follow.
 ///
 /// @param requests         made one after the other
 /// @param lost             hosts that are lost
@@ -18,7 +18,7 @@ public record WhatIf(List<Request> requests, List<NodeName> lost, List<String> f
         return new WhatIf(List.of(request), List.of(), List.of());
     }
 
-    /// The cluster as if all that had just happened, before anything follows from it.
+    /// Returns the cluster just after these requests and failures, before any transition.
     Snapshot in(Snapshot cluster) {
         Element document = cluster.document();
         for (Request request : requests) document = request.in(cluster.with(document));
@@ -26,7 +26,7 @@ public record WhatIf(List<Request> requests, List<NodeName> lost, List<String> f
         return lost.isEmpty() ? changed : changed.withLost(lost);
     }
 
-    /// The live migrations of these resources, as the simulator wants operations that fail.
+    /// Returns the live migrations of these resources in the simulator's syntax for failing operations.
     static List<String> failures(List<NodeName> hosts, Collection<String> resources) {
         return resources.stream()
                 .flatMap(resource ->

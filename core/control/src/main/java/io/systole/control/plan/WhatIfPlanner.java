@@ -48,7 +48,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Follows a supposition through all transitions that it leads to.
+/// Simulates all transitions that a [WhatIf] leads to, and builds its [PlanReport].
 final class WhatIfPlanner {
     private final Snapshot before;
     private final WhatIf what;
@@ -74,7 +74,7 @@ final class WhatIfPlanner {
         }
     }
 
-    /// A move that the cluster would not accept.
+    /// Returns a blocker if the request is a move that would be refused.
     private Optional<Blocker> refusal(Request request) {
         if (!isMove(request) || !(request instanceof ResourceRequest move)) return Optional.empty();
         return ActiveOnHost.hosts(before.document(), move.resource()).stream()
@@ -101,7 +101,7 @@ final class WhatIfPlanner {
         boolean isChange = !CibValues.isSame(before.document(), cluster.document());
         Schedule schedule = cluster.schedule();
         var first = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
-        // No plain forecast: migrations fail, time passes and requests end on the way.
+        // TransitionForecast won't do: migrations fail, time passes and requests end on the way.
         for (int round = 0; round < TransitionForecast.MOST_TRANSITIONS; round++) {
             Optional<Instant> retry = schedule.nextRetry().filter(_ -> isAnyToRetry());
             if (schedule.graph().hasWork()) {
@@ -156,7 +156,7 @@ final class WhatIfPlanner {
                 ClusterStatus.of(cluster, view, Map.of()));
     }
 
-    /// Each request meets those of the earlier ones. What keeps a drain from its end is among the blockers.
+    /// Plans each request on top of the earlier ones. The obstacles of a drain are among the blockers instead.
     private List<String> refusals() {
         var refusals = new ArrayList<>(refused.stream().map(Blocker::reason).toList());
         Snapshot cluster = before;
@@ -175,7 +175,7 @@ final class WhatIfPlanner {
         return new Snapshot(document, before.now().plus(now), before.choice(), before.reports());
     }
 
-    /// What is restarted may start again as soon as it is down.
+    /// Ends the restarts, so that their resources may start again as soon as they are down.
     private Element withoutStops(Element document) {
         Element changed = document;
         for (Request request : accepted)
@@ -199,7 +199,7 @@ final class WhatIfPlanner {
                                 .noneMatch(step -> step.vm().equals(failed.vm()) && !step.fails()));
     }
 
-    /// Such a request ends when its migration fails.
+    /// Whether a `migrate` request moves the VM. Such a request ends when its migration fails.
     private boolean isMigrateRequested(String vm) {
         return accepted.stream()
                 .anyMatch(it ->
@@ -210,7 +210,7 @@ final class WhatIfPlanner {
     private void add(Schedule schedule, Snapshot cluster, Set<String> failing) {
         AdvisedImpact impact = impact(schedule, cluster);
         var transition = PlannedTransition.of(schedule, impact, cluster, now, single, failing);
-        // A failure ends a transition. What had not begun by then is planned once more.
+        // A failure ends a transition. Steps that had not begun by then are planned again.
         for (PlannedStep step : transition.steps())
             steps.removeIf(old -> !old.fails() && isSame(old.vm(), old.from(), step));
         steps.addAll(transition.steps());
@@ -263,7 +263,7 @@ final class WhatIfPlanner {
                 stay.kind());
     }
 
-    /// What has not left yet when a drain ends.
+    /// Returns the resources that have not left yet when a drain is ended, and so stay.
     private List<String> cancelled() {
         return accepted.stream()
                 .flatMap(request ->
@@ -285,7 +285,7 @@ final class WhatIfPlanner {
                         .noneMatch(step -> step.from().filter(host::equals).isPresent());
     }
 
-    /// Fills in how long a resource is down that starts again in a later transition.
+    /// Fills in the downtime of a resource that starts again in a later transition.
     private PlannedOutage complete(PlannedOutage outage) {
         if (outage.seconds().isPresent() || outage.to().isEmpty()) return outage;
         Optional<PlannedStep> stop = find(outage.vm(), Manner.STOP);

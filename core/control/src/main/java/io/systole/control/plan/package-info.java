@@ -1,4 +1,4 @@
-/// What requests and supposed failures would lead to, through all transitions, with a timetable.
+/// Simulates requests and failures through all transitions that they lead to, and estimates a timetable.
 @NullMarked
 package io.systole.control.plan;
 

@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Creates the resources of VMs. The cluster probes each host before it starts anything, and so adopts a guest where it runs.
+/// The request of `systole add`, which creates the resources of VMs. The cluster probes each host before it starts anything, and
+/// so adopts a guest where it runs.
 ///
 /// @param resources those of `vms`, and those that an earlier command has added
 /// @param isStopped the guests that don't run stay stopped
@@ -36,8 +37,8 @@ public record AddVms(
         return in(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
     }
 
-    /// The status has the probes that will find the running guests, so that the plan shows what becomes of them. A change never
-    /// writes the status.
+    /// Also adds to the status the probes that will find the running guests, so that the plan shows what becomes of them. The
+    /// status is never written to the cluster.
     @Override
     public Element in(Snapshot cluster) {
         var writer = new VmResources(cluster);

@@ -9,7 +9,7 @@ import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Keeps a resource away from a host.
+/// The request of `systole avoid`, which keeps a resource away from a host.
 ///
 /// @param until when this ends by itself
 public record AvoidResource(String resource, NodeName host, Optional<Instant> until)

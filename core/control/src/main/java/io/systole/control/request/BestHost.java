@@ -8,11 +8,11 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Finds the host to which a resource moves with the least effect on others.
+/// Chooses the target for a move that names none: the host with the least effect on other resources.
 public final class BestHost {
     private BestHost() {}
 
-    /// Plans the move to each host.
+    /// Plans the move to each host, and returns the best request.
     ///
     /// @param move the request for a host
     /// @return empty if no other host is available

@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Ends a migration that is running or waiting. `systoled` on the source aborts a running one when it sees the change.
+/// The request of `systole cancel`, which ends a running or queued migration. `systoled` on the source aborts a running one when
+/// it sees the change.
 ///
-/// In a drain the host notes the VM, which then stays. Otherwise a request to migrate to the source replaces the earlier request.
+/// In a drain the VM is noted on its host, and then stays. Otherwise a request to migrate to the source replaces the earlier
+/// request.
 ///
 /// @param origin where the VM was when the request was made
 public record CancelMigration(String resource, Optional<NodeName> origin)
@@ -110,7 +112,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                 .toList();
     }
 
-    /// A VM whose history on this host has been rewritten, and that has not answered since.
+    /// A VM whose history on this host has been rewritten and has no newer result, so that a running migration may be hidden.
     private record Hidden(String vm, NodeName host) {}
 
     private Stream<Hidden> hidden(Element document) {
@@ -199,7 +201,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                 .findFirst();
     }
 
-    /// The resource itself, or its group.
+    /// Returns the resource itself, or its group.
     private String movable(Element document) {
         return NameLookup.movable(document).stream()
                 .filter(it -> NameLookup.parts(document, it).contains(resource))

@@ -47,10 +47,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The effects of a request, computed before the cluster is changed.
+/// The effects of a [Request], computed before the cluster is changed. The command line and the API use it to show the plan, to
+/// refuse the request, or to ask for consent.
 ///
 /// @param before  the cluster without the change
-/// @param changed the document with it
+/// @param changed the CIB with the change
 /// @param impact  what moves and what is interrupted
 public record ChangePlan(Snapshot before, Element changed, Schedule schedule, ImpactReport impact) {
     /// In order of severity.
@@ -65,8 +66,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return of(before, request, Optional.empty(), false);
     }
 
-    /// @param reason   noted in the changed document
-    /// @param isForced the operator overrides the pre-flight checks
+    /// @param reason   noted in the changed CIB
+    /// @param isForced the operator overrides the prechecks
     public static ChangePlan of(
             Snapshot before, Request request, Optional<String> reason, boolean isForced) {
         Element requested = request.in(before);
@@ -76,7 +77,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         request,
                         reason.map(it -> request.because(requested, it)).orElse(requested));
         if (!isForced) return plan;
-        // What the checks have just found is about to become a fact.
+        // The problems that the prechecks have just found are about to become host facts.
         List<MigrationProblem> defects =
                 Stream.concat(
                                 request.defects(plan).stream(),
@@ -112,7 +113,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 before, changed, schedule, new ImpactReport(remaining, stays, impact.doubts()));
     }
 
-    /// To the scheduler these are no holds, as it will try again. But the drain does not move them now.
+    /// Returns the VMs that wait for a retry after a failed migration. The scheduler does not count them as held, but the drain
+    /// does not move them now.
     private static Stream<HeldResource> awaitingRetry(
             Snapshot cluster, Request request, ImpactReport impact) {
         if (!(request instanceof Request.DrainHosts drain)) return Stream.empty();
@@ -132,7 +134,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                                 HostStateText.failed(it.failedMigrations()))));
     }
 
-    /// The running migrations that the change cancels. Only `systoled` can abort them; the scheduler would finish them.
+    /// Returns the running migrations that the change cancels. Only `systoled` can abort them; the scheduler would finish them.
     private static Stream<RunningMigration> cancelled(Snapshot before, Element changed) {
         Snapshot after = before.with(changed);
         return AbortPolicy.candidates(before).stream()
@@ -146,12 +148,12 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return cluster.reports().prechecks().boot(migration.source()).isPresent();
     }
 
-    /// The cluster with the change, before its transition.
+    /// Returns the cluster with the change, before its transition.
     public Snapshot after() {
         return before.with(changed);
     }
 
-    /// The reported defects that keep a requested move from happening.
+    /// Returns the reported defects that prevent a requested move.
     List<MigrationProblem> defectsOfMove(String resource, NodeName target) {
         List<String> parts = NameLookup.parts(changed, resource);
         boolean applies =
@@ -170,7 +172,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return isNothing ? Verdict.NOTHING : Verdict.LIVE;
     }
 
-    /// Doubts that keep a VM on a drained host until an operator acts.
+    /// Returns the VMs in doubt that block a drain until an operator acts.
     public List<UncertainVm> blockingDoubts() {
         return impact.doubts().stream()
                 .filter(it -> !it.endsByItself())
@@ -180,12 +182,12 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .toList();
     }
 
-    /// Without outages that a failure or a lost host causes anyway.
+    /// Returns the outages, except those that a failure or a lost host causes anyway.
     public List<Outage> outages() {
         return impact.planned();
     }
 
-    /// The resources whose outage needs the operator's consent. Not those that an earlier request interrupts anyway.
+    /// Returns the resources whose outage needs the operator's consent, except those that an earlier request interrupts anyway.
     public List<String> needingConsent(Request request) {
         List<String> requested =
                 request.isConsent()
@@ -215,7 +217,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         .anyMatch(it -> it.from().equals(host) && parts.contains(it.resource()));
     }
 
-    /// A resource leaves the host to which it is pinned, because that is drained.
+    /// A pin that a drain overrides: the resource leaves the host to which it is pinned.
     public record OverriddenPin(String resource, NodeName host, Optional<String> reason) {
         public String describe() {
             return "%s is pinned to %s%s, but will leave it."
@@ -223,7 +225,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         }
     }
 
-    /// They need the operator's consent.
+    /// Returns the pins that the change overrides. They need the operator's consent.
     public List<OverriddenPin> overriddenPins() {
         var pins = new ArrayList<OverriddenPin>();
         for (NodeName host : before.hosts()) {
@@ -237,7 +239,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return pins;
     }
 
-    /// What the hosts have found against the live migrations of this plan.
+    /// Returns the problems that the prechecks have found for the live migrations of this plan.
     public List<MigrationProblem> problems() {
         return before.reports().prechecks().problems().stream()
                 .filter(problem ->
@@ -248,7 +250,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .toList();
     }
 
-    /// The checks that these migrations lack.
+    /// Returns the prechecks that are missing for the live migrations of this plan.
     public List<MissedPrecheck> missedChecks() {
         List<MissedPrecheck> missed = before.reports().prechecks().missed();
         if (missed.isEmpty()) return missed;
@@ -266,9 +268,9 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .toList();
     }
 
-    /// Why the request is refused.
+    /// Returns why the request is refused, if it is.
     ///
-    /// @param isForced the operator overrides the pre-flight checks
+    /// @param isForced the operator overrides the prechecks
     public Optional<String> refusal(Request request, boolean isForced) {
         return request.refusal(this)
                 .map(it ->
@@ -282,7 +284,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return defects.isEmpty() ? refusal : refusal + "\n" + refusal(defects);
     }
 
-    /// Of what the scheduler doesn't know: under the policy `pacemaker`, or from an earlier version of `systoled`.
+    /// Returns the refusal for precheck problems that the scheduler doesn't know: under the policy `pacemaker`, or from an
+    /// earlier version of `systoled`.
     public Optional<String> failedChecks() {
         return Optional.of(problems().stream().filter(MigrationProblem::blocks).toList())
                 .filter(it -> !it.isEmpty())
@@ -298,7 +301,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 + "To migrate anyway, add --force.";
     }
 
-    /// What the operator should know besides the movements, as sentences.
+    /// Returns the warnings and remarks that accompany the plan, as sentences.
     public List<String> notes(Request request) {
         var notes = new ArrayList<String>();
         cancelled(before, changed).forEach(it -> notes.add(cancellation(it)));
@@ -313,7 +316,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return notes;
     }
 
-    /// What else is wrong on the unfit hosts, so that one repair is enough.
+    /// Returns the other problems of the unfit hosts, so that one repair is enough.
     private Stream<MigrationProblem> warningsBeside(List<MigrationProblem> defects) {
         return before.reports().prechecks().problems().stream()
                 .filter(it -> !it.blocks())
@@ -345,7 +348,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         .formatted(migration.resource(), migration.target(), migration.source());
     }
 
-    /// What migrates where, what is interrupted, and what stays.
+    /// Describes the migrations, the outages and the held resources.
     public String text(Display display) {
         return ImpactText.withMoves(AdvisedImpact.of(impact, this::advisor), display);
     }
@@ -354,7 +357,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return Advisor.of(before.schedule()).supposing(schedule);
     }
 
-    /// What is down and comes up, with its host.
+    /// Returns the stopped resources that start, each with its host.
     Map<String, NodeName> starts() {
         return starts(schedule);
     }
@@ -370,7 +373,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return starts;
     }
 
-    /// Also without the change.
+    /// Returns the resources that are interrupted or started even without the change.
     Set<String> interruptedOrStartedAnyway() {
         Schedule due = before.schedule();
         var resources = new HashSet<>(starts(due).keySet());
@@ -378,7 +381,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return resources;
     }
 
-    /// The same with what starts, and the notes.
+    /// Like [#text(Display)], but also lists the starts and the notes.
     public String text(Request request, Display display) {
         // The only fix for a stop would be not to ask for it.
         var text =
@@ -396,7 +399,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return text.toString();
     }
 
-    /// Why a resource that shall be stopped would keep running.
+    /// Returns why a resource that is to be stopped would keep running.
     Optional<String> whyNotStopped(String resource) {
         List<String> parts = NameLookup.parts(before.document(), resource);
         boolean isStopped =
@@ -418,14 +421,14 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                         .strip()));
     }
 
-    /// Why a resource that is stopped first would not start on this host, or would not stay there.
+    /// Returns why a resource that is stopped first would not start on this host, or would not stay there.
     Optional<String> whyNotStartedOn(String resource, NodeName host) {
         Snapshot down = RequestedStop.down(before.with(changed), resource);
         return whyNotThere(down, resource, host)
                 .or(() -> whyNotStaying(down.afterTransition(), resource, host));
     }
 
-    /// Why a resource would leave the host to which it has been moved as soon as the temporary rule is removed.
+    /// Returns why a moved resource would leave its new host as soon as the temporary rule is removed.
     static Optional<String> whyNotStaying(Snapshot arrived, String resource, NodeName host) {
         return away(arrived.with(MigrationRule.end(arrived.document(), resource)), resource, host)
                 .map(answer ->
@@ -450,7 +453,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                 .strip());
     }
 
-    /// The reasons, if the resource would not run there.
+    /// Returns the reasons if the resource would not run on the host.
     private static Optional<AdvisedAnswer<WhyNot>> away(
             Snapshot cluster, String resource, NodeName host) {
         return Advisor.of(cluster.schedule())

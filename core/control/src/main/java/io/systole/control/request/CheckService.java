@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Sets or removes the check of a VM's service.
+/// The request of `systole check`, which sets or removes the [ServiceCheck] of a VM.
 public record CheckService(String resource, Optional<ServiceCheck> check)
         implements ResourceRequest {
 

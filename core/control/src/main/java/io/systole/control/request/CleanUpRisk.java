@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A clean-up erases operation histories. For a VM in [UncertainVm] that needs the operator's consent.
+/// Detects whether `systole cleanup` would erase the operation histories of a VM in doubt ([UncertainVm]). That needs consent.
 public final class CleanUpRisk {
     private CleanUpRisk() {}
 
-    /// The risk and what to do first, as sentences.
+    /// Returns the risk and what to do first, as sentences.
     public static Optional<String> of(Snapshot cluster, String resource) {
         Element document = cluster.document();
         // Pacemaker cleans up the whole group or clone of a member.

@@ -17,12 +17,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Makes a resource depend on another, or ends that. Any ordering between the two counts, whichever tool has written it.
+/// The request of `systole depend`, which adds or removes an ordering between two resources. Any ordering between them counts,
+/// whichever tool has written it.
 public record Depend(String resource, String on, Variant variant) implements DependencyRequest {
     public enum Variant {
         /// A mandatory, symmetrical ordering.
         FULL,
-        /// The same with `symmetrical="false"`.
+        /// A mandatory ordering with `symmetrical="false"`.
         START_ONLY,
         NONE;
 

@@ -7,19 +7,19 @@ import io.systole.control.edit.DependencyGraph;
 import java.util.List;
 import java.util.Optional;
 
-/// A request that changes the constraints between resources. One that has an obstacle leaves the CIB as it is.
+/// A request that changes the constraints between resources. If it has an [#obstacle], it leaves the CIB unchanged.
 public sealed interface DependencyRequest extends Request permits Depend, Separate {
-    /// The resources that the operator has named.
+    /// Returns the resources that the operator has named.
     List<String> resources();
 
-    /// Why the constraints can't be changed as requested, as sentences.
+    /// Returns why the constraints can't be changed as requested, as sentences.
     Optional<String> obstacle(DependencyGraph graph);
 
     static DependencyGraph graph(Element document) {
         return new DependencyGraph(CibReader.understand(document));
     }
 
-    /// The obstacle of a constraint with sets or tags.
+    /// Returns the obstacle for a constraint that also applies to other resources, by sets or tags.
     static String shared(String constraint) {
         return "The constraint %s also applies to other resources. Change it with pcs or crm."
                 .formatted(constraint);
@@ -30,7 +30,7 @@ public sealed interface DependencyRequest extends Request permits Depend, Separa
         return obstacle(new DependencyGraph(plan.before().cib()));
     }
 
-    /// Not in a resource, where it would replace the reason for a pin or a stop.
+    /// Stores the reason in a cluster option. In a resource it would replace the reason for a pin or a stop.
     @Override
     default Element because(Element document, String reason) {
         return CibValues.withOption(document, CibValues.REASON, reason);

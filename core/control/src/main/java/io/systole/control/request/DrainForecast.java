@@ -16,12 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// How the drain of hosts, or its end, will turn out, and how far it has come.
+/// Predicts the outcome of a drain or an undrain, and reports the progress of a drain.
 public final class DrainForecast {
 
     private DrainForecast() {}
 
-    /// Why hosts will not get empty, if that is certain.
+    /// Returns why hosts can't be emptied, if that is certain.
     public static Optional<String> obstacles(ChangePlan plan, List<NodeName> hosts) {
         Snapshot cluster = plan.before().with(plan.changed());
         boolean mayStay =
@@ -39,7 +39,7 @@ public final class DrainForecast {
         return obstacles.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", obstacles));
     }
 
-    /// About the hosts that can't be shut down when they are empty.
+    /// Returns a note for each host that can't be shut down when it is empty.
     public static List<String> quorum(ChangePlan plan, List<NodeName> hosts) {
         var notes = new ArrayList<String>();
         var view = ClusterView.unsettled(plan.before().with(plan.changed()));
@@ -56,7 +56,7 @@ public final class DrainForecast {
         return notes;
     }
 
-    /// About what ran on the hosts, and is not brought back by the first transition.
+    /// Returns a note for each resource that ran on the hosts, and that the first transition does not bring back.
     static List<String> leftElsewhere(ChangePlan plan, List<NodeName> hosts) {
         Element document = plan.before().document();
         var notes = new ArrayList<String>();
@@ -85,7 +85,7 @@ public final class DrainForecast {
                 }
                 boolean isPinned =
                         PlacementPin.of(document, resource, plan.before().now()).stream()
-                                .anyMatch(wish -> wish.kind() == PlacementPin.Kind.PIN);
+                                .anyMatch(pin -> pin.kind() == PlacementPin.Kind.PIN);
                 notes.add(
                         "%s is left on %s: ".formatted(resource, places.getFirst())
                                 + (isPinned

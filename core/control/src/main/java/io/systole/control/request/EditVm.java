@@ -16,10 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What a new definition means for the resource of a VM.
+/// The request of `systole edit`, which adapts the resource of a VM to its new definition.
 ///
 /// @param storage the resources that provide its new disks
-/// @param needsRestart false if the definition only takes over what the guest has
+/// @param needsRestart false if the definition only adopts what the running guest already has
 /// @param remarks what happens to the files, as sentences
 public record EditVm(
         String vm,

@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// What the guests would lose by a plan, according to the hosts' findings.
+/// Finds the data that guests would lose by a plan, such as TPM state, from the hosts' findings. It gives a [ChangePlan] refusals
+/// and warnings.
 record GuestLosses(ChangePlan plan) {
     private static final String OVERRIDE =
             "To do without that, stop, start, restart, relocate and drain take --force.";
@@ -29,7 +30,7 @@ record GuestLosses(ChangePlan plan) {
         return plan.impact().live().stream().anyMatch(it -> it.resource().equals(vm));
     }
 
-    /// Where the VM boots next, if the plan says so.
+    /// Returns where the VM boots next, if the plan shows it.
     private Optional<NodeName> bootsOn(String vm) {
         return plan.outages().stream()
                 .filter(it -> it.resource().equals(vm))
@@ -55,7 +56,7 @@ record GuestLosses(ChangePlan plan) {
                 .formatted(finding.resource(), finding.describe());
     }
 
-    /// The refusal of a plan that loses data. Consent to an interruption is no consent to that.
+    /// Returns the refusal of a plan that loses data. Consent to an interruption does not cover that.
     Optional<String> ofData() {
         return ofState().or(this::ofOutdatedDisks);
     }
@@ -84,7 +85,7 @@ record GuestLosses(ChangePlan plan) {
                 OVERRIDE);
     }
 
-    /// The refusal of migrations that libvirt would refuse.
+    /// Returns the refusal of migrations that libvirt would reject because of snapshots.
     Optional<String> ofSnapshots() {
         return refusal(
                 findings()
@@ -99,7 +100,7 @@ record GuestLosses(ChangePlan plan) {
                 .map(it -> it + "\n" + override);
     }
 
-    /// For the plan, as sentences.
+    /// Returns the warnings for the plan, as sentences.
     Stream<String> warnings() {
         return findings()
                 .flatMap(it -> {

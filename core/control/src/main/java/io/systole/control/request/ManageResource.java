@@ -6,7 +6,7 @@ import io.systole.control.view.ClusterView;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Lets the cluster only observe a resource, or manage it again.
+/// The request of `systole maintenance on` and `off`, which makes a resource unmanaged, or managed again.
 public record ManageResource(String resource, boolean isManaged) implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps a resource on a host, whenever it can run there.
+/// The request of `systole pin`, which keeps a resource on a host whenever it can run there.
 ///
 /// @param until when this ends by itself
 public record PinResource(String resource, NodeName host, Optional<Instant> until)
@@ -33,7 +33,7 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
 
     @Override
     public Progress progress(ClusterView view) {
-        // Trouble elsewhere is no reason to wait.
+        // A problem elsewhere is no reason to wait.
         boolean isThere =
                 ActiveOnHost.hosts(view.document(), resource).equals(List.of(host))
                         && view.host(host) instanceof HostState.Active;

@@ -20,8 +20,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The first step of taking a VM out of the cluster: its [ResourceRelease] begins, or it is stopped without its dependants. It is stopped
-/// while it is still configured, because the stop of a removed resource has only the default timeout.
+/// The request for the first step of `systole remove`: it begins the VM's [ResourceRelease], or stops the VM without its
+/// dependants. The VM is stopped while it is still configured, because the stop of a removed resource has only the default
+/// timeout.
 public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
     @Override
     public List<String> resources() {
@@ -83,7 +84,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
                 : Optional.empty();
     }
 
-    /// The result of an operation that is under way would bring the history back.
+    /// Waits for running operations, whose results would bring the history back.
     @Override
     public Progress ready(ClusterView view) {
         return isStopping || view.isSettled(vm)
@@ -137,7 +138,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
         return "systole remove " + vm + (isStopping ? " --stop" : "");
     }
 
-    /// After an error.
+    /// Returns the advice to show after an error.
     public String remedy() {
         return "The removal is not complete. To complete it: " + command();
     }

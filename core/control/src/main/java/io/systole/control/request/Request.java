@@ -35,7 +35,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A request of an operator: a change of the document, and the state that it leads to.
+/// An operator's request, such as a drain, a migration or a stop: a change of the CIB, and the state that it should lead to.
+///
+/// A request changes nothing itself. [ChangePlan] computes its effects, and `RequestSubmission` writes it to the cluster.
 public sealed interface Request
         permits Request.DrainHosts,
                 Request.UndrainHosts,
@@ -43,85 +45,86 @@ public sealed interface Request
                 DependencyRequest,
                 VmRequest,
                 RestoreConfiguration {
-    /// The changed document.
+    /// Returns the CIB with the requested change.
     Element in(Element document, Instant now);
 
-    /// The same, for a request that depends on what the scheduler would decide.
+    /// Returns the CIB with the requested change. Requests that depend on the scheduler's decision override this.
     default Element in(Snapshot cluster) {
         return in(cluster.document(), cluster.now());
     }
 
-    /// The same request, with what it must remember of the cluster to judge its outcome.
+    /// Returns this request with the facts from the present CIB that it needs to judge its outcome.
     default Request madeIn(Element document) {
         return this;
     }
 
-    /// What else the operator should know of its plan, as sentences.
+    /// Returns the request's own remarks on its plan, as sentences.
     default List<String> notes(ChangePlan plan) {
         return List.of();
     }
 
-    /// Notes the operator's reason in the changed document.
+    /// Records the operator's reason in the changed CIB.
     Element because(Element document, String reason);
 
-    /// Why there is nothing to change, as a sentence.
+    /// Returns a sentence if there is nothing to change, for example because the host is drained already.
     Optional<String> objection(Element document);
 
-    /// The same for a request that may override the checks.
+    /// Like [#objection(Element)], for a request that may be made with `--force`.
     default Optional<String> objection(Element document, boolean isForced) {
         return objection(document);
     }
 
-    /// The reported defects that keep its VMs from moving as requested. `--force` overrides them.
+    /// Returns the reported defects that keep the VMs from moving as requested. `--force` overrides them.
     default List<MigrationProblem> defects(ChangePlan plan) {
         return List.of();
     }
 
-    /// Whether the cluster is ready for the change.
+    /// Returns [Progress.Done] if the cluster is ready for the change, or else what the request waits for.
     default Progress ready(ClusterView view) {
         return CibValues.isAnyHostOnline(view.document())
                 ? new Progress.Done("")
                 : Progress.notJoined();
     }
 
-    /// Why the request is refused because of its plan.
+    /// Returns why the request is refused because of its plan, if it is.
     default Optional<String> refusal(ChangePlan plan) {
         return Optional.empty();
     }
 
-    /// The refusal for a reader who has just seen the plan.
+    /// Returns the refusal, shortened for a reader who has just seen the plan.
     default String besidePlan(ChangePlan plan, String refusal) {
         return refusal;
     }
 
-    /// Whether the hosts check its migrations first.
+    /// Whether the hosts run prechecks for the request's migrations.
     default boolean isChecked() {
         return this instanceof DrainHosts
                 || this instanceof UndrainHosts
                 || this instanceof MigrateResource;
     }
 
-    /// Whether the hosts look at their guests first. Before a stop, that finds a snapshot of the last second.
+    /// Whether the hosts must inspect their guests first. Before a stop, that finds a disk snapshot of the last second.
     default boolean needsCurrentReports() {
         return isChecked() || stopped().isPresent();
     }
 
-    /// The resource that the request stops, for good or until it starts again.
+    /// Returns the resource that the request stops, permanently or for a restart.
     default Optional<String> stopped() {
         return Optional.empty();
     }
 
-    /// Whether the request is consent enough to interrupt that resource. What depends on it is asked about anyway.
+    /// Whether the request itself is consent to interrupt the [#stopped] resource. Its dependants still need consent.
     default boolean isConsent() {
         return false;
     }
 
+    /// Returns how far the cluster has come with the request.
     Progress progress(ClusterView view);
 
-    /// What continues in the cluster when the command ends early.
+    /// Returns a message about what continues in the cluster if the command ends early.
     String meanwhile();
 
-    /// The command that makes the same request.
+    /// Returns the command line that makes this request.
     String command();
 
     static DrainHosts drain(NodeName host) {
@@ -138,7 +141,7 @@ public sealed interface Request
         return hosts.stream().map(NodeName::value).collect(Collectors.joining(separator));
     }
 
-    /// Empties hosts.
+    /// The request of `systole drain`, which empties hosts.
     ///
     /// @param isPartly moves what can leave even if the hosts can't be emptied
     record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean isPartly)
@@ -247,7 +250,7 @@ public sealed interface Request
         }
     }
 
-    /// Puts hosts back in service.
+    /// The request of `systole undrain`, which puts hosts back in service.
     ///
     /// @param isAlone leaves the resources that ran there where they are now
     record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Request {
@@ -371,7 +374,7 @@ public sealed interface Request
         }
     }
 
-    /// Migrates a resource once. No constraint remains.
+    /// The request of `systole migrate`, which migrates a resource once. No constraint remains.
     record MigrateResource(String resource, NodeName target) implements ResourceRequest {
         @Override
         public Element in(Element document, Instant now) {
@@ -396,7 +399,7 @@ public sealed interface Request
                     .anyMatch(it -> it.isPending() && parts.contains(it.resource()));
         }
 
-        /// The cause once, and the relocation if that would work.
+        /// Returns why the migration can't be live, and suggests a relocation if that would work.
         private String notLive(ChangePlan plan, Outage outage) {
             String cause =
                     plan.schedule().explanation().why(outage.resource()).stream()

@@ -12,8 +12,8 @@ import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.util.List;
 import java.util.Optional;
 
-/// The impact of a stop that an operator asked for. To the scheduler it is a setting in the configuration, with advice to undo it,
-/// and it does not know yet what starts again after a restart.
+/// Adapts the impact of a plan to a stop that an operator has requested. The scheduler sees only a setting in the configuration,
+/// advises to undo it, and does not know yet what starts again after a restart.
 public final class RequestedStop {
     private final String resource;
     private final List<String> parts;
@@ -36,7 +36,7 @@ public final class RequestedStop {
                 impact.doubts());
     }
 
-    /// The cluster when the resource is down and may start again.
+    /// Returns the simulated state in which the resource is down and may start again.
     static Snapshot down(Snapshot changed, String resource) {
         Snapshot down = changed.afterTransition();
         return down.with(Restart.end(down.document(), resource));

@@ -3,7 +3,7 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ResourceSettings;
 
-/// A request about a single resource, which keeps the operator's reason.
+/// A request about a single resource. The operator's reason is stored in that resource.
 public sealed interface ResourceRequest extends Request
         permits Request.MigrateResource,
                 StopResource,

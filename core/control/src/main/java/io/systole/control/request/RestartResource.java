@@ -11,7 +11,8 @@ import io.systole.control.workflow.RestartInPlace;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Stops a resource, and starts it again on its host if it can run there, also if the command ends early.
+/// The request of `systole restart`, which stops a resource and starts it again, on its host if it can run there. The start
+/// happens even if the command ends early.
 public record RestartResource(String resource) implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {

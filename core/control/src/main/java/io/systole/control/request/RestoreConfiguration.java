@@ -7,10 +7,10 @@ import io.systole.control.workflow.EarlierConfiguration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Goes back to an earlier configuration.
+/// The request of `systole config rollback`, which restores an earlier configuration.
 ///
 /// @param number of that configuration, as `systole config history` reports it
-/// @param seen   the document for which the operator has seen what would change
+/// @param seen   the CIB for which the operator has seen what would change
 public record RestoreConfiguration(String number, Element earlier, Element seen)
         implements Request {
     @Override

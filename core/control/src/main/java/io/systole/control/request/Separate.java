@@ -22,13 +22,13 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Keeps resources on different hosts, or ends that. Each pair has a colocation with a negative score, in which the resource
-/// that is named later gives way. Any such colocation counts, whichever tool has written it.
+/// The request of `systole separate`, which keeps resources on different hosts, or ends that. Each pair has a colocation with a
+/// negative score, in which the resource named later gives way. Any such colocation counts, whichever tool has written it.
 public record Separate(List<String> resources, Variant variant) implements DependencyRequest {
     /// Outweighs usual stickiness and preferences, but no pin.
     private static final Score PREFERENCE = new Score(-10_000);
 
-    /// The number of constraints grows with the square of this.
+    /// The maximum number of resources. The number of constraints grows with its square.
     private static final int MOST = 32;
 
     public enum Variant {
@@ -52,7 +52,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
         resources = resources.stream().distinct().toList();
     }
 
-    /// What is wrong with the number of resources, as a sentence.
+    /// Returns an error message if too few or too many resources are named.
     public Optional<String> misuse() {
         return resources.size() < 2 || resources.size() > MOST
                 ? Optional.of("Name between 2 and %d different VMs.".formatted(MOST))
@@ -120,7 +120,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
                 .toList();
     }
 
-    /// The ids of the colocations that apply to other pairs, too.
+    /// Returns the ids of the colocations that apply to other pairs, too.
     private Set<String> shared(DependencyGraph graph) {
         return graph.dependencies().colocations().stream()
                 .filter(it -> !isAmong(it) || !it.points().isNegative())
@@ -208,7 +208,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
                 };
     }
 
-    /// Names some that are on one host although they should not be, as a clause.
+    /// Returns a clause that names resources which share a host although they should not.
     private Optional<String> together(Snapshot cluster) {
         var guests = new LinkedHashMap<NodeName, List<String>>();
         for (String resource : resources)

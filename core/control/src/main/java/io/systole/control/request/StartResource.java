@@ -10,7 +10,7 @@ import io.systole.control.view.ClusterView;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Starts a resource that was stopped on request.
+/// The request of `systole start`, which starts a resource that was stopped on request.
 public record StartResource(String resource) implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {
@@ -31,17 +31,17 @@ public record StartResource(String resource) implements ResourceRequest {
         return running(view, resource);
     }
 
-    /// Whether the resource has started.
+    /// Returns the progress of the resource's start.
     static Progress running(ClusterView view, String resource) {
         if (!view.isSettled(resource)) return new Progress.UnderWay("");
         var hosts = ActiveOnHost.hosts(view.document(), resource);
         if (!hosts.isEmpty())
             return new Progress.Done("%s runs on %s.".formatted(resource, NameLookup.list(hosts)));
-        String trouble =
+        String problem =
                 "%s does not start. `systole why %s` explains why.".formatted(resource, resource);
         return view.awaitsRetry()
-                ? new Progress.UnderWay(trouble + " The scheduler will retry.")
-                : new Progress.Blocked(trouble);
+                ? new Progress.UnderWay(problem + " The scheduler will retry.")
+                : new Progress.Blocked(problem);
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.systole.control.view.ClusterView;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Stops a resource until it is started again on request.
+/// The request of `systole stop`, which stops a resource until it is started again on request.
 public record StopResource(String resource) implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {

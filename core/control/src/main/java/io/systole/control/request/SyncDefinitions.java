@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Records that the definitions of VMs are copied to the hosts that lack them or have others.
+/// The request of `systole edit --sync`. It records in the CIB that VM definitions are copied to the hosts whose copies are
+/// missing or different.
 ///
 /// @param resources the VMs whose copies differ
 /// @param storage   by VM, the resources that provide the copy of its state

@@ -7,7 +7,7 @@ import io.systole.control.view.ClusterView;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Ends all wishes for the place of a resource.
+/// The request of `systole unpin`, which removes all that `systole pin` and `systole avoid` have set for a resource.
 public record UnpinResource(String resource) implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {

@@ -5,7 +5,7 @@ import java.util.List;
 /// A request that adds VMs to the cluster, changes their definitions or removes them.
 public sealed interface VmRequest extends Request
         permits AddVms, EditVm, SyncDefinitions, RemoveVm {
-    /// The resources that the operator has named.
+    /// Returns the resources that the operator has named.
     List<String> resources();
 
     @Override

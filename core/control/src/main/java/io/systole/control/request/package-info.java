@@ -1,4 +1,4 @@
-/// What an operator wants of a cluster. Each request has its change of the CIB, its effects and its progress.
+/// Operator requests, such as drain, migrate and stop. Each has its change of the CIB, its effects and its progress.
 ///
 /// The requests are one sealed family, so Java requires them to share a package.
 @NullMarked

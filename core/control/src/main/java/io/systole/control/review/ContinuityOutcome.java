@@ -2,9 +2,9 @@ package io.systole.control.review;
 
 import java.util.Optional;
 
-/// What would have become of a resource under `continuity`, by a simulation.
+/// The simulated outcome of a past interruption under the policy `continuity`.
 ///
-/// @param assumption on which the verdict rests, and which the inputs can't tell
+/// @param assumption on which the verdict rests, and which the inputs can't confirm
 public record ContinuityOutcome(Verdict verdict, Optional<Assumption> assumption) {
     static final ContinuityOutcome SAME = new ContinuityOutcome(Verdict.SAME, Optional.empty());
     static final ContinuityOutcome UNKNOWN =
@@ -12,17 +12,17 @@ public record ContinuityOutcome(Verdict verdict, Optional<Assumption> assumption
 
     public enum Verdict {
         GOES_ON,
-        /// It keeps running, because a move waits for consent.
+        /// The resource keeps running, because a move waits for consent.
         HELD,
         SAME,
         UNKNOWN
     }
 
-    /// About the resource of the [InterruptionOrigin].
+    /// An assumption about the resource of the [InterruptionOrigin].
     public enum Assumption {
         OUTLIVED_MIGRATION,
         FALSE_ALARM,
-        /// It has `on-change=keep`, and is found running with its new parameters.
+        /// The resource has `on-change=keep`, and is found running with its new parameters.
         KEPT_ON_CHANGE
     }
 

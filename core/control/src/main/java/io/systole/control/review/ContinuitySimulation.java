@@ -16,15 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Plays a saved input under `continuity`. The first plan often only asks the hosts, so the following ones are played too, and each
-/// question gets the good answer.
+/// Replays a saved input under `continuity`, to find out whether an interruption was avoidable. The first plan often only probes
+/// or monitors, so the following ones are simulated too, with a good result for each operation.
 final class ContinuitySimulation {
 
     private record Result(Set<String> interrupted, Set<String> held) {}
 
     private final Schedule.Input input;
 
-    /// By whether `on-change=keep` is supposed.
+    /// The key is whether `on-change=keep` is assumed.
     private final Map<Boolean, Result> results = new HashMap<>();
 
     ContinuitySimulation(Schedule.Input saved) {

@@ -11,14 +11,14 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the operation histories of one document say of each resource on each host.
+/// Derives from the operation histories of one saved CIB whether a resource runs on a host.
 final class Histories {
     enum Presence {
         RUNS,
-        /// It has not been stopped, but has failed or is on its way.
+        /// The resource has not been stopped, but has failed or is migrating.
         IN_DOUBT,
         STOPPED,
-        /// It was never probed there, or a cleanup or a fencing has erased its history.
+        /// The resource was never probed there, or a cleanup or a fencing has erased its history.
         UNKNOWN
     }
 
@@ -47,7 +47,7 @@ final class Histories {
         return members.contains(host);
     }
 
-    /// Only members: the history of a lost host stays as it was.
+    /// Searches only cluster members, because the history of a lost host stays as it was.
     Optional<NodeName> hostWhere(String resource, Presence presence) {
         return members.stream().filter(host -> of(resource, host) == presence).findFirst();
     }
@@ -56,7 +56,7 @@ final class Histories {
         return latest(resource, host).map(Histories::after).orElse(Presence.UNKNOWN);
     }
 
-    /// The target of a successful `migrate_to`, if its source has done nothing since.
+    /// Returns the target of a successful `migrate_to`, if its source has done nothing since.
     Optional<NodeName> reachedTarget(String resource) {
         return members.stream()
                 .flatMap(host -> latest(resource, host).stream())
@@ -65,7 +65,7 @@ final class Histories {
                 .findFirst();
     }
 
-    /// The target of a successful `migrate_to` from this host, if the target's last record is an earlier stop.
+    /// Returns the target of a successful `migrate_to` from this host, if the target's last record is an earlier stop.
     Optional<NodeName> staleTarget(String resource, NodeName source) {
         return latest(resource, source)
                 .filter(it -> it.is(Task.MIGRATE_TO) && it.hasWorked())

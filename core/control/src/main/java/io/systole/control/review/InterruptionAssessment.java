@@ -4,7 +4,7 @@ import io.systole.model.NodeName;
 import io.systole.scheduler.explain.Cause;
 import java.util.List;
 
-/// Why a resource was interrupted, and whether it had to be.
+/// The cause of a past interruption, and whether `continuity` would have avoided it.
 ///
 /// @param input   the file that shows it
 /// @param because the scheduler's reasons, without secrets
@@ -19,18 +19,18 @@ public record InterruptionAssessment(
     }
 
     public enum Kind {
-        /// It was healthy, and its stop was not requested.
+        /// The resource was healthy, and its stop was not requested.
         HEALTHY,
-        /// An operation of its own had failed, other than a migration.
+        /// An operation of the resource itself had failed, other than a migration.
         FAILED,
-        /// It went down with its host.
+        /// The resource went down with its host.
         LOST,
-        /// Also for what depends on the resource of a request.
+        /// The stop was requested, for the resource or for one that it depends on.
         REQUESTED,
         UNKNOWN
     }
 
-    /// For what no plan has brought about.
+    /// Returns the assessment of an interruption that no plan has caused.
     static InterruptionAssessment unplanned(
             InterruptionTrigger trigger, String resource, NodeName host, SavedInput input) {
         Kind kind =

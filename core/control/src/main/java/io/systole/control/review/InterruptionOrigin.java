@@ -3,7 +3,7 @@ package io.systole.control.review;
 import io.systole.model.NodeName;
 import java.util.List;
 
-/// Where and how an interruption began.
+/// The root cause of a past interruption: the trigger, and the resource and host at which it happened.
 ///
 /// @param resource the interrupted one, or one that it depends on
 /// @param host     where the trigger happened

@@ -1,21 +1,21 @@
 package io.systole.control.review;
 
-/// With what an interruption began.
+/// The kind of event with which a past interruption began.
 public enum InterruptionTrigger {
     MIGRATION_FAILED,
-    /// Its transition was aborted, or its coordinator was lost.
+    /// The migration's transition was aborted, or the DC was lost.
     MIGRATION_CUT_SHORT,
-    /// An error, or no answer in time.
+    /// A monitor returned an error or timed out.
     MONITOR_FAILED,
     /// A monitor or a probe said "not running".
     FOUND_STOPPED,
     OPERATION_FAILED,
     ACTIVE_TWICE,
     HOST_LOST,
-    /// The host still answered.
+    /// The host was fenced while it still answered.
     HOST_FENCED,
     NO_QUORUM,
-    /// By `target-role`, which is also how Pacemaker's tools restart, or by `stop-all-resources`.
+    /// A stop by `target-role`, which is also how Pacemaker's tools restart, or by `stop-all-resources`.
     STOP_REQUESTED,
     MOVE_REQUESTED,
     REMOVED,
@@ -23,10 +23,10 @@ public enum InterruptionTrigger {
     DEFINITION_CHANGED,
     STANDBY,
     SHUTDOWN,
-    /// To a host with a better score.
+    /// A move to a host with a better score.
     MOVED,
     NO_PLACE,
-    /// It started, or changed its role, while what depends on it ran.
+    /// A resource started or changed its role while its dependants ran.
     REARRANGED,
     /// No input has a plan with the interruption.
     UNKNOWN

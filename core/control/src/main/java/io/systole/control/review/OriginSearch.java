@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Picks from the causes of a planned outage the one with which it began.
+/// Finds the [InterruptionOrigin] of a planned outage among the scheduler's reasons for it.
 ///
 /// @param down the resources that earlier plans have interrupted. This plan no longer knows why.
 record OriginSearch(
@@ -57,7 +57,7 @@ record OriginSearch(
         return new InterruptionOrigin(trigger(cause, reasons, name, host), name, host, rules);
     }
 
-    /// Its own latest failure; if it has no cause in itself, that of a resource with which it has to run.
+    /// Returns the resource's latest failure; if the cause lies elsewhere, that of a resource with which it has to run.
     private Optional<Reason.Failure> failure(
             List<Reason> reasons, String resource, InterruptionCause cause) {
         var all =

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A time in which a resource did not run: from the beginning of its stop to the end of its start.
+/// A period in which a resource did not run, from the beginning of its stop to the end of its start. `systole review` lists them.
 ///
 /// @param host        on which it had run
 /// @param onlyPlanned the histories that would show whether the plan was carried out are erased, or come after the last input
@@ -26,7 +26,7 @@ public record PastInterruption(
         EXACT,
         /// The stop or the start is no longer recorded. A start on the same host overwrites the stop.
         AT_MOST,
-        /// It was down before the cluster noticed.
+        /// The resource was down before the cluster noticed.
         AT_LEAST,
         UNKNOWN;
 
@@ -46,7 +46,7 @@ public record PastInterruption(
     }
 
     PastInterruption endedAt(Instant at, NodeName on, Accuracy ofEnd) {
-        // The clocks of two hosts may differ by more than it lasted.
+        // The clocks of two hosts may differ by more than the interruption lasted.
         boolean isSkewed = at.isBefore(began);
         return new PastInterruption(
                 resource,

@@ -21,12 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What the scheduler has made of a saved input. It is planned on demand: most inputs are followed by no interruption.
+/// Reconstructs the scheduler's decision for a saved input, to explain the interruptions that followed. It plans on demand,
+/// because most inputs are followed by none.
 ///
 /// An input does not show which scheduler read it. If it names `continuity`, that policy explains what it can, and Pacemaker's
 /// rules the rest.
 final class PastPlan {
-    /// What `crm_report` writes in place of a secret.
+    /// The text that `crm_report` writes in place of a secret.
     private static final String MASK = "****";
 
     private record Made(Schedule schedule, ImpactReport impact, ContinuitySimulation trial) {}
@@ -43,7 +44,7 @@ final class PastPlan {
     }
 
     /// @param down       the resources that are interrupted already
-    /// @param unfinished what the plans that interrupted them had in store for others
+    /// @param unfinished the outages of other resources that were planned along with those
     private PastPlan(
             SavedInput input,
             Histories histories,
@@ -55,8 +56,8 @@ final class PastPlan {
         this.down = down;
     }
 
-    /// A plan may be aborted after its first stops, and a later one does the rest. `continuity` would never have come to that later
-    /// input, so the first one counts.
+    /// Returns the plan of the next input. A plan may be aborted after its first stops, and a later one does the rest.
+    /// `continuity` would never have reached that later input, so the first one counts.
     PastPlan followedBy(
             SavedInput next, Histories itsHistories, Map<String, InterruptionAssessment> downThen) {
         var begun = downThen.values().stream().map(InterruptionAssessment::input).toList();
@@ -76,7 +77,7 @@ final class PastPlan {
         return input;
     }
 
-    /// Empty unless the plan interrupts the resource.
+    /// Returns the assessment if the plan interrupts the resource.
     Optional<InterruptionAssessment> diagnosis(String resource) {
         return underOwnPolicy()
                 .flatMap(it -> diagnosis(it, resource))
@@ -90,18 +91,18 @@ final class PastPlan {
                 .map(it -> diagnosis(plan, it));
     }
 
-    /// Whether the cluster asks for `continuity`, and that stops nothing of the resource.
+    /// Whether the input names `continuity`, and that policy does not interrupt the resource.
     boolean sparesUnderOwnPolicy(String resource) {
         return underOwnPolicy().filter(it -> diagnosis(it, resource).isEmpty()).isPresent();
     }
 
     private Optional<Made> underOwnPolicy() {
-        var asked = made().schedule().input();
+        var original = made().schedule().input();
         if (underContinuity == null
-                && Scheduler.policyOf(asked.cib(), input.at())
+                && Scheduler.policyOf(original.cib(), input.at())
                         .equals(Optional.of(Policy.CONTINUITY))) {
             var schedule =
-                    new Schedule.Input(asked.cib(), asked.now(), Policy.CONTINUITY, asked.isLive())
+                    new Schedule.Input(original.cib(), original.now(), Policy.CONTINUITY, original.isLive())
                             .schedule();
             underContinuity = new Made(schedule, schedule.impact(), made().trial());
         }
@@ -115,7 +116,8 @@ final class PastPlan {
                 .map(ResourceImpact.Live::to);
     }
 
-    /// A reload is recorded as a start. And a migration that was cut short may be finished by a start where it runs already.
+    /// Whether a recorded start is no restart. A reload is recorded as a start, and a migration that was cut short may be
+    /// finished by a start where the VM runs already.
     boolean startsWithoutStop(String resource) {
         if (histories
                 .reachedTarget(resource)
@@ -125,8 +127,9 @@ final class PastPlan {
                 .anyMatch(it -> it.is(Verb.RELOAD) && !it.disturbed());
     }
 
-    /// The target of a migration that was cut short, if the plan overlooks that the resource runs there. Pacemaker's rules can take
-    /// the target's records of an earlier migration for the end of this one. They then start the resource a second time.
+    /// Returns the target of a migration that was cut short, if the plan overlooks that the resource runs there. Pacemaker's
+    /// rules can mistake the target's records of an earlier migration for the end of this one, and then start the resource a
+    /// second time.
     Optional<NodeName> overlookedTarget(String resource, NodeName source) {
         return histories
                 .staleTarget(resource, source)
@@ -155,7 +158,7 @@ final class PastPlan {
                                 && follows.partnerOutcome().resource().equals(first));
     }
 
-    /// Whether the cluster asks for `continuity`, under which nothing is to be done.
+    /// Whether the input names `continuity`, and that policy has nothing to do.
     boolean restsUnderOwnPolicy() {
         return underOwnPolicy().filter(it -> !it.schedule().graph().hasWork()).isPresent();
     }
@@ -192,7 +195,7 @@ final class PastPlan {
         return switch (origin.trigger()) {
             case STOP_REQUESTED, REMOVED, TICKET_LOST, DEFINITION_CHANGED ->
                     InterruptionAssessment.Kind.REQUESTED;
-            // Who moves what can migrate has not asked for a stop.
+            // A request to move a resource that can migrate is no request to stop it.
             case MOVE_REQUESTED ->
                     outage.canMigrate()
                             ? InterruptionAssessment.Kind.HEALTHY

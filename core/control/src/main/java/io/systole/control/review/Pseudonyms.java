@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Numbers resources and hosts. Free text can't be cleared of names reliably, so it is left out.
+/// Anonymizes a [Review] by numbering its resources and hosts. Free text can't be cleared of names reliably, so it is left out.
 final class Pseudonyms {
     private final Map<String, String> resources = new HashMap<>();
     private final Map<NodeName, NodeName> hosts = new HashMap<>();

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Follows one resource from input to input. The histories show what happened; the plan before is asked why, and where they are
-/// silent.
+/// Follows one resource through a series of saved inputs, and finds its interruptions. The operation histories show what
+/// happened; the plan of the previous input gives the reason, and fills their gaps.
 final class ResourceTracker {
-    /// From one input to the next.
+    /// The change from one input to the next.
     ///
     /// @param news the operations that show for the first time, by resource
     record Step(
@@ -35,10 +35,10 @@ final class ResourceTracker {
 
     private record Up(NodeName host) implements State {}
 
-    /// It runs on a host whose history says that it is stopped.
+    /// The resource runs on a host whose history says that it is stopped.
     private record Overlooked(NodeName host) implements State {}
 
-    /// @param isPresumed only its host is out of sight, and may return with it
+    /// @param isPresumed only its host is unreachable, and may return with the resource running
     private record Down(PastInterruption interruption, boolean isPresumed) implements State {}
 
     private final String resource;
@@ -58,12 +58,12 @@ final class ResourceTracker {
         return state instanceof Down down ? Optional.of(down.interruption()) : Optional.empty();
     }
 
-    /// What a plan does to it, of which no result is known.
+    /// Returns the interruption that the plan intends, for a plan whose results are unknown.
     Optional<PastInterruption> plannedBy(PastPlan plan) {
         return state instanceof Up(var host) ? planned(plan, host) : Optional.empty();
     }
 
-    /// Within one step it may be restarted, and then go down with its host.
+    /// Advances by one input. Within one step the resource may be restarted, and then go down with its host.
     void follow(Step step) {
         if (state instanceof Up(var host))
             step.plan()
@@ -177,10 +177,10 @@ final class ResourceTracker {
         if (planned.isEmpty()) return new Down(withoutPlan(step, host, stop), false);
 
         // A probe has answered what the simulation only assumes.
-        InterruptionAssessment diagnosis =
+        InterruptionAssessment assessment =
                 isOnlyProbed(step, host) ? planned.get().unavoidable() : planned.get();
-        if (stop.isEmpty() || step.isAfterGap() || wasDownBefore(diagnosis))
-            return new Down(sincePlan(step.plan(), host, diagnosis).confirmed(), false);
+        if (stop.isEmpty() || step.isAfterGap() || wasDownBefore(assessment))
+            return new Down(sincePlan(step.plan(), host, assessment).confirmed(), false);
         return new Down(
                 new PastInterruption(
                         resource,
@@ -189,7 +189,7 @@ final class ResourceTracker {
                         false,
                         Optional.empty(),
                         Accuracy.EXACT,
-                        diagnosis),
+                        assessment),
                 false);
     }
 
@@ -227,24 +227,24 @@ final class ResourceTracker {
     }
 
     private PastInterruption sincePlan(
-            PastPlan plan, NodeName host, InterruptionAssessment diagnosis) {
+            PastPlan plan, NodeName host, InterruptionAssessment assessment) {
         return new PastInterruption(
                 resource,
                 host,
                 plan.input().at(),
                 true,
                 Optional.empty(),
-                wasDownBefore(diagnosis) ? Accuracy.AT_LEAST : Accuracy.AT_MOST,
-                diagnosis);
+                wasDownBefore(assessment) ? Accuracy.AT_LEAST : Accuracy.AT_MOST,
+                assessment);
     }
 
-    private static boolean wasDownBefore(InterruptionAssessment diagnosis) {
-        return diagnosis.kind() == InterruptionAssessment.Kind.LOST
-                || (diagnosis.kind() == InterruptionAssessment.Kind.FAILED
-                        && diagnosis.origin().trigger() == InterruptionTrigger.FOUND_STOPPED);
+    private static boolean wasDownBefore(InterruptionAssessment assessment) {
+        return assessment.kind() == InterruptionAssessment.Kind.LOST
+                || (assessment.kind() == InterruptionAssessment.Kind.FAILED
+                        && assessment.origin().trigger() == InterruptionTrigger.FOUND_STOPPED);
     }
 
-    /// What had to wait for its start has started.
+    /// Whether a resource that had to wait for this one's start has started.
     private boolean isProvenByDependant(Step step) {
         return !step.isAfterGap()
                 && step.news().keySet().stream()

@@ -3,7 +3,7 @@ package io.systole.control.review;
 import java.time.Instant;
 import java.util.List;
 
-/// What a series of saved inputs shows.
+/// The result of `systole review`: the interruptions that a series of saved scheduler inputs shows.
 ///
 /// @param resources     all that ran at some time, without clones and fence devices
 /// @param interruptions the oldest first
@@ -18,14 +18,14 @@ public record Review(
         interruptions = List.copyOf(interruptions);
     }
 
-    /// Those of a kind that are known to have happened.
+    /// Returns the interruptions of a kind that are known to have happened.
     public List<PastInterruption> happened(InterruptionAssessment.Kind kind) {
         return interruptions.stream()
                 .filter(it -> !it.onlyPlanned() && it.diagnosis().kind() == kind)
                 .toList();
     }
 
-    /// With numbers for resources and hosts, and without any other text of the cluster.
+    /// Returns a copy with numbers for resources and hosts, and without any other text of the cluster.
     public Review anonymous() {
         return new Pseudonyms().in(this);
     }

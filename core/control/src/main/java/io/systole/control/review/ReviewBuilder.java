@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Makes a review of saved inputs, given one by one and the oldest first. It holds only the latest of them.
+/// Builds a [Review] from saved inputs, which are added one by one, the oldest first. It keeps only the latest of them in memory.
 public final class ReviewBuilder {
     private final NewOperations operations = new NewOperations();
     private final Map<String, ResourceTracker> trails = new TreeMap<>(NaturalOrder.INSTANCE);
@@ -39,12 +39,12 @@ public final class ReviewBuilder {
         follow(input, isAfterGap);
     }
 
-    /// @param later a document from after the last input, which reports what became of its plan
+    /// @param later a CIB from after the last input, which shows what became of its plan
     public Review end(Optional<SavedInput> later) {
         later.ifPresent(it -> follow(it, false));
         var all = new ArrayList<>(ended);
         trails.values()
-                .forEach(trail -> trail.open().or(() -> trail.plannedBy(last)).ifPresent(all::add));
+                .forEach(tracker -> tracker.open().or(() -> tracker.plannedBy(last)).ifPresent(all::add));
         all.sort(
                 Comparator.comparing(PastInterruption::began)
                         .thenComparing(PastInterruption::resource, NaturalOrder.INSTANCE));
@@ -73,9 +73,9 @@ public final class ReviewBuilder {
                                                 TreeMap::new,
                                                 Collectors.toList())));
         var down = new HashMap<String, InterruptionAssessment>();
-        trails.forEach((resource, trail) -> {
-            trail.follow(step);
-            trail.open().ifPresent(it -> down.put(resource, it.diagnosis()));
+        trails.forEach((resource, tracker) -> {
+            tracker.follow(step);
+            tracker.open().ifPresent(it -> down.put(resource, it.diagnosis()));
         });
         last = last.followedBy(input, histories, down);
     }

@@ -3,7 +3,7 @@ package io.systole.control.review;
 import io.systole.cib.document.Element;
 import java.time.Instant;
 
-/// A document on which a scheduler has decided.
+/// A CIB that Pacemaker's scheduler, or Systole's, has saved as the input of a decision.
 ///
 /// @param name of its file
 public record SavedInput(String name, Instant at, Element document) {}

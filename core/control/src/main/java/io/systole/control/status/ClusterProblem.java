@@ -10,24 +10,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What is wrong in a cluster at rest, and needs an operator.
+/// A problem that remains when a cluster is idle, and needs an operator. `systole wait` lists them.
 ///
 /// @param name of the resource or the host
 public record ClusterProblem(Kind kind, String name, String sentence) {
     public enum Kind {
-        /// It is unclear where or whether it runs.
+        /// It is unclear where or whether the resource runs, or the host is lost.
         IN_DOUBT,
-        /// It should run, but does not.
+        /// The resource should run, but does not.
         DOWN,
-        /// It should leave its host, but stays.
+        /// The resource should leave its host, but stays.
         HELD,
-        /// It runs, but the check of its service has not passed.
+        /// The VM runs, but its service check has not passed.
         UNHEALTHY
     }
 
-    /// All troubles, one for each resource or host: of several, the first in this list.
+    /// Returns the problems, at most one for each resource or host: the first that is found.
     public static List<ClusterProblem> of(ClusterView view, ClusterStatus status) {
-        var troubles = new LinkedHashMap<String, ClusterProblem>();
+        var problems = new LinkedHashMap<String, ClusterProblem>();
         Stream.of(
                         lostHosts(view),
                         doubts(view),
@@ -35,8 +35,8 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
                         failedInstances(view, status),
                         held(view))
                 .flatMap(some -> some)
-                .forEach(it -> troubles.putIfAbsent(it.name(), it));
-        return List.copyOf(troubles.values());
+                .forEach(it -> problems.putIfAbsent(it.name(), it));
+        return List.copyOf(problems.values());
     }
 
     private static Stream<ClusterProblem> lostHosts(ClusterView view) {
@@ -62,7 +62,7 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
                                 .stream());
     }
 
-    /// Without fence devices: one that is banned from the only active host is stopped, and still works.
+    /// Ignores fence devices: one that is banned from the only active host is stopped, and still works.
     private static Stream<ClusterProblem> notRunning(ClusterStatus status) {
         return status.resources().stream()
                 .filter(it -> it.kind() != PlacedResource.Kind.FENCE_DEVICE)
@@ -84,7 +84,7 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
                 });
     }
 
-    /// Such as the storage of a host that has just been rebooted.
+    /// Finds failed instances of running clones, such as the storage of a host that has just been rebooted.
     private static Stream<ClusterProblem> failedInstances(ClusterView view, ClusterStatus status) {
         return status.resources().stream()
                 .filter(it ->

@@ -27,15 +27,15 @@ import java.util.stream.Stream;
 
 /// The state of a cluster, as `systole status` and the API report it.
 ///
-/// @param index   the version of the document
+/// @param index   the version of the CIB
 /// @param at      by the cluster's clock
-/// @param dc      the host whose controller coordinates the cluster
+/// @param dc      the host that is DC
 /// @param settled nothing is under way, and nothing is to be done
 /// @param loads   of the hosts that report theirs
-/// @param troubles what failed migrations have left in the hypervisors
+/// @param troubles the leftover domains of failed migrations
 /// @param strays  VMs that a hypervisor runs outside the cluster's control
 /// @param unhealthy the running VMs whose checks have not passed
-/// @param failures what Systole itself can't do at present
+/// @param failures the tasks of Systole itself that are failing
 /// @param findings why a VM may not come back as it was, the worst first
 public record ClusterStatus(
         String index,
@@ -60,7 +60,7 @@ public record ClusterStatus(
         return of(snapshot, view, migrations, Optional.empty());
     }
 
-    /// @param earlier a status from the same view. A cluster at rest keeps its verdict, which spares the simulated loss of each host
+    /// @param earlier a status from the same view. If settled, its protection is reused, which saves simulating each host's loss
     public static ClusterStatus of(
             Snapshot snapshot,
             ClusterView view,
@@ -106,12 +106,12 @@ public record ClusterStatus(
                 findings);
     }
 
-    /// The same with another name of the cluster.
+    /// Returns a copy with another cluster name.
     public ClusterStatus named(String name) {
         return with(name, protection, troubles, failures);
     }
 
-    /// The same with what the hosts report of their hypervisors.
+    /// Returns a copy with the leftover domains that the hosts report, and the protection adjusted for them.
     public ClusterStatus with(List<LeftoverDomain> reported) {
         boolean runsTwice = strays.stream().anyMatch(StrayGuest::runsTwice);
         return with(
@@ -121,7 +121,7 @@ public record ClusterStatus(
                 failures);
     }
 
-    /// The same with one more failure.
+    /// Returns a copy with one more failure.
     public ClusterStatus with(TaskFailure failure) {
         return with(
                 cluster,
@@ -154,7 +154,7 @@ public record ClusterStatus(
                 findings);
     }
 
-    /// The virtual machines; in a cluster without any, the services.
+    /// Returns the VMs; in a cluster without any, the services.
     public List<PlacedResource> machines() {
         return resources.stream().filter(PlacedResource::isMachine).toList();
     }

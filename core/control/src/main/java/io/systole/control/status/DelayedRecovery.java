@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Finds a fencing or a recovery that waits for a running migration.
+/// Finds a fencing or a recovery that waits for a running migration, and reports it as a risk in the cluster's [Protection].
 final class DelayedRecovery {
     private DelayedRecovery() {}
 
@@ -38,7 +38,7 @@ final class DelayedRecovery {
                                 remedy(running.getFirst(), cluster)));
     }
 
-    /// What has begun is part of the same transition.
+    /// Work that has begun is part of the same transition, and so is not delayed.
     private static boolean isDelayed(UrgentWork work, Snapshot cluster) {
         return switch (work) {
             case UrgentWork.Fencing(var host) -> cluster.fencing(new NodeName(host)).isEmpty();

@@ -14,31 +14,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Corrects the protection by what only the hypervisors know.
+/// Lowers the [Protection] of a cluster for risks that only the hypervisors report: leftover domains and findings about VMs.
 public final class DomainRisk {
     private DomainRisk() {}
 
-    /// @param troubles the worst first
-    static Protection of(Protection byDocument, List<LeftoverDomain> troubles) {
-        if (troubles.isEmpty()) return byDocument;
-        LeftoverDomain worst = troubles.getFirst();
-        if (byDocument.level().compareTo(Level.AT_RISK) >= 0)
+    /// @param leftovers the worst first
+    static Protection of(Protection fromCib, List<LeftoverDomain> leftovers) {
+        if (leftovers.isEmpty()) return fromCib;
+        LeftoverDomain worst = leftovers.getFirst();
+        if (fromCib.level().compareTo(Level.AT_RISK) >= 0)
             return new Protection(
-                    byDocument.level(),
-                    byDocument.urgency(),
-                    reason(worst) + "; besides, " + byDocument.reason(),
-                    byDocument.remedy(),
-                    byDocument.command(),
-                    byDocument.mayLose(),
-                    byDocument.unknown());
+                    fromCib.level(),
+                    fromCib.urgency(),
+                    reason(worst) + "; besides, " + fromCib.reason(),
+                    fromCib.remedy(),
+                    fromCib.command(),
+                    fromCib.mayLose(),
+                    fromCib.unknown());
         return new Protection(
                 Level.AT_RISK,
                 Protection.Urgency.USUAL,
                 reason(worst),
                 Optional.of("`systole why %s` suggests a fix.".formatted(worst.resource())),
                 Optional.empty(),
-                byDocument.mayLose(),
-                byDocument.unknown());
+                fromCib.mayLose(),
+                fromCib.unknown());
     }
 
     /// @param findings the worst first
@@ -49,7 +49,7 @@ public final class DomainRisk {
                 .map(it -> Protection.of(Level.AT_RISK, it.describe(), it.advice()));
     }
 
-    /// What is not known without the hosts' `systoled`, as a clause.
+    /// Returns a clause about the guests whose disks no `systoled` watches, if there are any.
     static Optional<String> unwatched(Snapshot cluster) {
         var reports = cluster.reports();
         List<NodeName> hosts =
@@ -79,7 +79,7 @@ public final class DomainRisk {
                                 .formatted(NameList.and(hosts)));
     }
 
-    /// Whether nothing else puts the cluster at risk.
+    /// Whether the reason of the status's protection is only a leftover domain, a stray guest, a VM finding or a failed check.
     public static boolean isTheOnlyOne(ClusterStatus status) {
         return Stream.of(
                         status.troubles().stream().map(DomainRisk::reason),
@@ -90,10 +90,10 @@ public final class DomainRisk {
                 .anyMatch(status.protection().reason()::equals);
     }
 
-    private static String reason(LeftoverDomain trouble) {
-        return switch (trouble.kind()) {
-            case SUSPENDED -> trouble.resource() + " is suspended on " + trouble.host();
-            case LEFTOVER -> trouble.resource() + " has a second domain on " + trouble.host();
+    private static String reason(LeftoverDomain leftover) {
+        return switch (leftover.kind()) {
+            case SUSPENDED -> leftover.resource() + " is suspended on " + leftover.host();
+            case LEFTOVER -> leftover.resource() + " has a second domain on " + leftover.host();
         };
     }
 }

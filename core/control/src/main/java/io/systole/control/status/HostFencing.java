@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/// Whether the other hosts can fence a host, as far as the cluster knows.
+/// The assessment of whether the other hosts can fence a host, for `status`, `doctor` and `fence status`.
 ///
 /// @param devices those that can reach it
 /// @param last    the last attempt that the cluster remembers
 /// @param proof   the last one that worked
 /// @param trouble why it can't be fenced
-/// @param unknown what the fencer could not be asked, as a sentence. Then the other parts may be incomplete
+/// @param unknown which query of the fencer has failed, as a sentence. Then the other components may be incomplete
 public record HostFencing(
         NodeName host,
         List<String> devices,
@@ -34,6 +34,8 @@ public record HostFencing(
 
     private static final String WATCHDOG = "watchdog";
 
+    /// The reason why a host can't be fenced, with advice.
+    ///
     /// @param reason  without a full stop
     /// @param remedy  what is to be done before the command, as a sentence without a full stop
     public record FencingTrouble(String reason, String remedy, NextStep command) {
@@ -42,12 +44,12 @@ public record HostFencing(
         }
     }
 
-    /// Also asks the devices without a list of hosts which hosts they reach, which takes a while.
+    /// Assesses all hosts. It queries the devices without a host list for the hosts they reach, which takes a while.
     public static List<HostFencing> of(Fencer fencer, Snapshot snapshot) {
         Element document = snapshot.document();
         var bans = FenceDevices.bans(snapshot);
-        // A device that is banned from the asking host gives no answer there.
-        List<String> asked =
+        // A device that is banned from the querying host gives no answer there.
+        List<String> queried =
                 FenceDevices.withoutHostList(document).stream()
                         .filter(device ->
                                 snapshot.hosts().stream()
@@ -61,7 +63,7 @@ public record HostFencing(
             List<String> doubtful =
                     devices.stream()
                             .filter(it ->
-                                    asked.contains(it) && failure(snapshot, it, states).isEmpty())
+                                    queried.contains(it) && failure(snapshot, it, states).isEmpty())
                             .toList();
             Optional<String> unknown = Optional.empty();
             if (!doubtful.isEmpty())
@@ -79,9 +81,9 @@ public record HostFencing(
         return List.copyOf(hosts);
     }
 
-    /// By the configuration and the state of the devices.
+    /// Assesses all hosts by the configuration and the state of the devices, without a query.
     ///
-    /// @param past of all hosts, the latest first
+    /// @param past the fencings of all hosts, the latest first
     public static List<HostFencing> of(
             Snapshot snapshot, List<PrimitiveState> states, Reported<List<PastFencing>> past) {
         var bans = FenceDevices.bans(snapshot);
@@ -134,7 +136,7 @@ public record HostFencing(
             BiPredicate<String, NodeName> bans) {
         if (devices.isEmpty()) return Optional.of(withoutDevice(snapshot, host));
         List<List<String>> levels = FenceDevices.levels(snapshot.document(), host);
-        var troubles = new ArrayList<FencingTrouble>();
+        var problems = new ArrayList<FencingTrouble>();
         for (List<String> level :
                 levels.isEmpty() ? devices.stream().map(List::of).toList() : levels) {
             Optional<FencingTrouble> trouble =
@@ -152,12 +154,12 @@ public record HostFencing(
                                                             NextStep.Known.FENCE_STATUS.with())))
                             .findFirst();
             if (trouble.isEmpty()) return trouble;
-            troubles.add(trouble.get());
+            problems.add(trouble.get());
         }
-        return Optional.of(troubles.getFirst());
+        return Optional.of(problems.getFirst());
     }
 
-    /// Names the device that was probably meant for it.
+    /// Explains why no device reaches the host, and names the one that was probably meant for it.
     private static FencingTrouble withoutDevice(Snapshot snapshot, NodeName host) {
         Element document = snapshot.document();
         for (String device : FenceDevices.configuredFor(document, host))
@@ -177,7 +179,7 @@ public record HostFencing(
                 "no fence device can reach it", remedy, NextStep.Known.FENCE_STATUS.with());
     }
 
-    /// A device that has failed and has not been started since.
+    /// Returns the problem if the device has failed and has not been started since.
     private static Optional<FencingTrouble> failure(
             Snapshot snapshot, String device, List<PrimitiveState> states) {
         var copies = states.stream().filter(it -> it.id().equals(device)).toList();
@@ -214,7 +216,7 @@ public record HostFencing(
                                 NextStep.Known.FENCE_STATUS.with()));
     }
 
-    /// An operator's confirmation says nothing about the devices.
+    /// Returns the problem if the last attempt has failed. An operator's confirmation says nothing about the devices.
     private static Optional<FencingTrouble> ofAttempts(
             NodeName host, List<String> devices, List<PastFencing> its) {
         return its.stream()
@@ -229,7 +231,7 @@ public record HostFencing(
                                 NextStep.Known.DRAIN_PLAN.with(host)));
     }
 
-    /// How to prove that the host can be fenced, without a full stop.
+    /// Returns the advice on how to test the host's fencing, without a full stop.
     public static String test(NodeName host) {
         return "To test it, drain %s and run `systole fence test %s`".formatted(host, host);
     }

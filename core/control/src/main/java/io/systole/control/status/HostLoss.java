@@ -3,13 +3,13 @@ package io.systole.control.status;
 import io.systole.model.NodeName;
 import java.util.List;
 
-/// What would follow if a host were lost now.
+/// The predicted outcome of losing one host now. [HostLosses] computes it.
 sealed interface HostLoss {
     NodeName host();
 
     record Survived(NodeName host) implements HostLoss {}
 
-    /// The quorum holds and the host can be fenced, but the scheduler was not asked.
+    /// The quorum holds and the host can be fenced, but the loss was not simulated.
     record Untried(NodeName host) implements HostLoss {}
 
     record NoQuorum(NodeName host) implements HostLoss {}
@@ -18,7 +18,7 @@ sealed interface HostLoss {
 
     record StayDown(NodeName host, List<String> resources) implements HostLoss {}
 
-    /// They run elsewhere, and would be stopped for what is lost. All that is lost runs again.
+    /// These resources run elsewhere, and would be stopped to make room for the lost ones, which all run again.
     record GiveWay(NodeName host, List<String> resources) implements HostLoss {}
 
     record NoPrimary(NodeName host, List<String> resources) implements HostLoss {}

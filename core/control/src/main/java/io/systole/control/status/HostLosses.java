@@ -16,12 +16,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Judges the loss of each host that is online: first by quorum, fencing and memory, then by a [LossSimulation].
+/// Predicts the outcome of losing each host that is online: first by quorum, fencing and memory, then by a [LossSimulation].
 final class HostLosses {
-    /// Hosts times resources up to which the scheduler is asked about each host. Beyond, it is asked about the fullest ones.
+    /// The limit of hosts times resources up to which each host's loss is simulated. Beyond it, only the fullest hosts are.
     private static final int MOST_TRIED = 2000;
 
-    /// The same while the state changes all the time.
+    /// The same limit for an unsettled cluster, whose state changes all the time.
     private static final int MOST_TRIED_WHILE_BUSY = 500;
 
     private final Snapshot snapshot;
@@ -66,10 +66,10 @@ final class HostLosses {
         promoted = isPromotable ? snapshot.schedule().explanation().promoted() : List.of();
     }
 
-    /// In the order of the hosts.
+    /// Returns the outcomes in the order of the hosts.
     List<HostLoss> all() {
         int most = (isSettled ? MOST_TRIED : MOST_TRIED_WHILE_BUSY) / Math.max(1, running.size());
-        List<NodeName> tried =
+        List<NodeName> simulated =
                 online.stream()
                         .sorted(Comparator.comparingInt(host -> -on(host).size()))
                         .limit(Math.max(1, most))
@@ -78,13 +78,13 @@ final class HostLosses {
                 .map(host ->
                         evident(host)
                                 .orElseGet(() ->
-                                        tried.contains(host)
+                                        simulated.contains(host)
                                                 ? planned(host)
                                                 : new HostLoss.Untried(host)))
                 .toList();
     }
 
-    /// What the trials had to assume, as clauses.
+    /// Returns the facts that had to be assumed, as clauses.
     List<String> unknown() {
         var unknown = new ArrayList<String>();
         if (snapshot.votes().isEmpty())
@@ -137,31 +137,31 @@ final class HostLosses {
                 isSettled && running.size() * online.size() <= MOST_TRIED
                         ? Reach.UNTIL_AT_REST
                         : Reach.FIRST_TRANSITION;
-        var trial =
+        var simulation =
                 LossSimulation.of(
                         host, snapshot.scheduleWithout(host), snapshot.observe(), promoted, reach);
-        var lost = new HashSet<>(trial.down());
+        var lost = new HashSet<>(simulation.down());
         // A start is tried on a host that lacks a disk or a bridge if there is no other, and fails.
-        for (var outage : trial.outages())
+        for (var outage : simulation.outages())
             if (outage.to()
                     .filter(snapshot.observe().unfitTargets(outage.resource())::containsKey)
                     .isPresent()) lost.add(outage.resource());
         lost.remove(host.value()); // The connection to a remote node.
         List<String> down =
                 running.stream().map(PlacedResource::id).filter(lost::contains).toList();
-        // After a migration that is cut short the hosts are probed first, and no plan shows what
+        // After an interrupted migration the hosts are probed first, and no plan shows what
         // follows.
         if (!down.isEmpty()
                 && !isSettled
                 && running.stream().anyMatch(it -> it.state() == PlacedResource.State.MIGRATING))
             return new HostLoss.Untried(host);
         if (!down.isEmpty())
-            return trial.displaced().containsAll(down)
+            return simulation.displaced().containsAll(down)
                     ? new HostLoss.GiveWay(host, down)
                     : new HostLoss.StayDown(host, down);
-        return trial.unpromoted().isEmpty()
+        return simulation.unpromoted().isEmpty()
                 ? new HostLoss.Survived(host)
                 : new HostLoss.NoPrimary(
-                        host, trial.unpromoted().stream().map(Unpromoted::resource).toList());
+                        host, simulation.unpromoted().stream().map(Unpromoted::resource).toList());
     }
 }

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// The state of a host.
+/// The state of a host, as `systole status` and the API report it.
 ///
 /// @param mayShutDown nothing runs there, and the quorum is known to hold without it
-/// @param quorumNote  why an empty host must stay on, or what to mind while it is off
+/// @param quorumNote  why an empty host must stay on, or a warning for the time that it is off
 /// @param memory for resources, in MB, if the configuration shows it
 /// @param drain  if it is drained, or its resources are still on their way back
 public record HostStatus(
@@ -30,21 +30,21 @@ public record HostStatus(
 
     public enum State {
         ACTIVE,
-        /// It can run resources again, and some are still on their way back.
+        /// The host is back in service, and some resources are still on their way back.
         REFILLING,
         DRAINING,
-        /// Pacemaker is stopping there without a drain.
+        /// Pacemaker is stopping on the host without a drain.
         SHUTTING_DOWN,
-        /// It can't be emptied at present.
+        /// The host is being drained, but can't be emptied at present.
         BLOCKED,
         EMPTY,
-        /// It has left the cluster in an orderly way, or was fenced.
+        /// The host has left the cluster in an orderly way, or was fenced.
         OFF,
         LOST
     }
 
-    /// @param ran       what ran there when the drain began
-    /// @param remaining what is still there, or still elsewhere after the drain
+    /// @param ran       the resources that ran there when the drain began
+    /// @param remaining those that are still there, or still elsewhere after the drain
     /// @param nextTry   when the scheduler retries by itself
     public record DrainStatus(
             Optional<Instant> since,
@@ -54,6 +54,8 @@ public record HostStatus(
             List<Blocker> blockers,
             Optional<Instant> nextTry) {}
 
+    /// A resource that does not leave a drained host.
+    ///
     /// @param reason   without a subject
     /// @param remedies what would allow it to leave, as sentences
     /// @param kind equal for reasons of the same kind; only to be compared
@@ -65,7 +67,7 @@ public record HostStatus(
             String kind,
             Optional<String> retry) {}
 
-    /// Of all hosts.
+    /// Returns the status of all hosts.
     public static List<HostStatus> of(ClusterView view) {
         var nodes = view.snapshot().cib().configuration().nodes();
         return view.snapshot().hosts().stream()

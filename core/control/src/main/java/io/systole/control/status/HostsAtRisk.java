@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The hosts whose loss the cluster is known not to survive, as "Protected" judges it.
+/// Finds the hosts whose loss the cluster is known not to survive, by the rules of [Protection]. `BalancePlanner` uses it.
 public final class HostsAtRisk {
     private HostsAtRisk() {}
 

@@ -9,7 +9,7 @@ import io.systole.model.NodeName;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// The memory of hosts and resources in MB, as their utilization attributes show it.
+/// Reads the memory of hosts and resources, in MB, from their utilization attributes.
 final class Memory {
 
     private Memory() {}

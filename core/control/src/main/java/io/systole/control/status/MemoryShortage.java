@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 
-/// The VMs of a host would overfill the others, in a cluster whose scheduler does not count memory. In MB.
+/// A host whose VMs would not fit on the others after its loss, in a cluster whose scheduler does not count memory. Sizes are in
+/// MB.
 public record MemoryShortage(NodeName host, long wanted, long free) {
 
     /// Whether the scheduler itself keeps hosts from being overfilled.
@@ -17,18 +18,18 @@ public record MemoryShortage(NodeName host, long wanted, long free) {
                 .isPresent();
     }
 
-    public static boolean isKnown(List<HostStatus> hosts, List<PlacedResource> machines) {
+    public static boolean isKnown(List<HostStatus> hosts, List<PlacedResource> vms) {
         return hosts.stream().allMatch(host -> host.memory().isPresent())
-                && machines.stream().allMatch(machine -> machine.memory().isPresent());
+                && vms.stream().allMatch(vm -> vm.memory().isPresent());
     }
 
     public static List<MemoryShortage> of(
-            Snapshot cluster, List<HostStatus> hosts, List<PlacedResource> machines) {
-        if (isPrevented(cluster) || !isKnown(hosts, machines)) return List.of();
+            Snapshot cluster, List<HostStatus> hosts, List<PlacedResource> vms) {
+        if (isPrevented(cluster) || !isKnown(hosts, vms)) return List.of();
         var used = new HashMap<NodeName, Long>();
-        for (PlacedResource machine : machines)
-            machine.host()
-                    .ifPresent(host -> used.merge(host, machine.memory().orElse(0), Long::sum));
+        for (PlacedResource vm : vms)
+            vm.host()
+                    .ifPresent(host -> used.merge(host, vm.memory().orElse(0), Long::sum));
         var shortages = new ArrayList<MemoryShortage>();
         for (HostStatus host : hosts) {
             long wanted = used.getOrDefault(host.name(), 0L);

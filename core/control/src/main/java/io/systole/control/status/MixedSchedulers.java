@@ -8,7 +8,7 @@ import io.systole.model.Policy;
 import java.util.List;
 import java.util.Optional;
 
-/// A host with Pacemaker's own scheduler in a cluster with the policy `continuity`, such as one that was just added.
+/// Detects a host that runs Pacemaker's own scheduler in a cluster with the policy `continuity`, such as a newly added one.
 public final class MixedSchedulers {
     private MixedSchedulers() {}
 

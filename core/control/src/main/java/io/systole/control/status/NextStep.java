@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The command that `doctor`, `audit` or `status` suggests. It can't be made from text: it is a [Fix] that has passed the gate, or
-/// one of the known commands that leave the configuration alone.
+/// The command that `doctor`, `audit` or `status` suggests. It can't be made from free text: it is a [Fix] that `RemedyFilter`
+/// has accepted, or one of the known commands that leave the configuration alone.
 public final class NextStep {
     public static final NextStep NONE = new NextStep(() -> new Content(List.of()));
 
@@ -74,7 +74,7 @@ public final class NextStep {
         return new NextStep(() -> new Content(List.of(Commands.of(line))));
     }
 
-    /// @param fix empty if the gate has rejected it. It is asked for on first use
+    /// @param fix called on first use; gives empty if `RemedyFilter` has rejected the fix
     public static NextStep checked(Supplier<Optional<Fix>> fix) {
         return new NextStep(() ->
                 fix.get()
@@ -83,7 +83,7 @@ public final class NextStep {
                                 new Content(List.of(), Optional.of(REJECTED), Optional.empty())));
     }
 
-    /// For a report that shows [Fix#text] itself.
+    /// Returns the step without its caution, for a report that shows [Fix#text] itself.
     public static NextStep of(Optional<Fix> fix) {
         return fix.map(it -> new NextStep(() -> new Content(it, Optional.empty()))).orElse(NONE);
     }
@@ -92,11 +92,11 @@ public final class NextStep {
         return line(autostart.command());
     }
 
-    public static NextStep of(LeftoverDomain trouble) {
-        return line(trouble.command());
+    public static NextStep of(LeftoverDomain leftover) {
+        return line(leftover.command());
     }
 
-    /// Only its plan, if the gate rejects it.
+    /// Returns the command that undrains the hosts, or only its `--plan` form if `RemedyFilter` rejects it.
     public static NextStep undrain(Snapshot cluster, List<NodeName> hosts) {
         Optional<Fix> fix = Advisor.of(cluster.schedule()).check(it -> it.undrain(hosts));
         return fix.isPresent()
@@ -112,39 +112,39 @@ public final class NextStep {
         return content;
     }
 
-    /// For each tool.
+    /// Returns the commands in the syntax of each tool.
     public List<Commands> steps() {
         return content().steps();
     }
 
-    /// One line that works on every cluster.
+    /// Returns one command line that works on every cluster.
     public Optional<String> command() {
         return Optional.of(Commands.portable(steps())).filter(it -> !it.isEmpty());
     }
 
-    /// What the command interrupts, or why there is none, as a clause.
+    /// Returns a clause about what the command interrupts, or why there is none.
     public Optional<String> caution() {
         return content().caution();
     }
 
-    /// What the simulation of the command has left out, as a clause.
+    /// Returns a clause about what the simulation of the command has left out.
     public Optional<String> untried() {
         return content().untried();
     }
 
-    /// `Enable it. Next: pcs stonith enable fence-n1`
+    /// Appends the command to a remedy: `Enable it. Next: pcs stonith enable fence-n1`.
     String following(String remedy) {
         return after(command().isPresent() ? remedy + ". Next" : remedy);
     }
 
-    /// `After the work: systole undrain n1 (this interrupts web)`
+    /// Appends the command and its caution: `After the work: systole undrain n1 (this interrupts web)`.
     String after(String lead) {
         return lead
                 + command().map(": "::concat).orElse("")
                 + caution().map(" (%s)"::formatted).orElse("");
     }
 
-    /// As JSON has it.
+    /// Returns the command line, which is also the value in JSON.
     @Override
     public String toString() {
         return command().orElse("");

@@ -9,10 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// What the hosts have recorded of starts and stops.
+/// Reads arrival times and pending stops of resources from the operation histories, for [PlacedResources].
 record PastOperations(OperationHistories histories) {
 
-    /// Since when the resource is on this host.
+    /// Returns when the resource started on this host or migrated to it.
     Optional<Instant> arrival(String resource, NodeName host) {
         return histories.entries(host.value(), resource).stream()
                 .filter(it -> it.task().equals(Task.START) || it.task().equals(Task.MIGRATE_FROM))
@@ -21,12 +21,12 @@ record PastOperations(OperationHistories histories) {
                 .max(Comparator.naturalOrder());
     }
 
-    /// Whether it is being stopped wherever it runs.
+    /// Whether the resource is being stopped on all these hosts.
     boolean isStopping(String resource, List<NodeName> hosts) {
         return hosts.stream().allMatch(host -> isStopping(resource, host));
     }
 
-    /// The hosts where the resource stays, if there are any; else all.
+    /// Returns the hosts on which the resource is not being stopped, or all if there is none.
     List<NodeName> withoutStopping(String resource, List<NodeName> hosts) {
         if (isStopping(resource, hosts)) return hosts;
         return hosts.stream().filter(host -> !isStopping(resource, host)).toList();

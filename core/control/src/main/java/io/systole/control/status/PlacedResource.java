@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// The state of a resource, and where it is.
+/// The state and location of a resource, as `systole status` and the API report them.
 ///
 /// @param host   where it is, if that is one host
 /// @param hosts  where it is; copies of a clone are on several
@@ -18,13 +18,13 @@ import java.util.OptionalLong;
 /// @param memory in MB, if the configuration shows it
 /// @param since  since when it is on its host, as far as the cluster remembers
 /// @param group  the group or clone that it is part of
-/// @param wishes the host to which it is pinned, and those that it avoids
-/// @param note   what its state does not show, without a subject
+/// @param wishes its pins: the host to which it is pinned, and those that it avoids
+/// @param note   a detail of its state, without a subject
 /// @param changedSinceStart it kept running when its parameters were changed, and has not been started since
 /// @param twiceOn the hosts on which it runs at once, although only one copy may
-/// @param waitsFor what it needs in order to start, and is stopped on request
+/// @param waitsFor a resource that it needs in order to start, and that is stopped on request
 /// @param managed whether the cluster may act on it
-/// @param check what shows that its service is up
+/// @param check its service check
 public record PlacedResource(
         String id,
         Kind kind,
@@ -54,17 +54,17 @@ public record PlacedResource(
 
     public enum State {
         RUNNING,
-        /// It runs, but the check of its service has not passed.
+        /// The VM runs, but its service check has not passed.
         UNHEALTHY,
         MIGRATING,
         STARTING,
         STOPPING,
         FAILED,
-        /// It should run, but does not.
+        /// The resource should run, but does not.
         DOWN,
-        /// It is stopped on request.
+        /// The resource is stopped on request.
         DISABLED,
-        /// Its host is lost, or the hosts are still being asked.
+        /// The resource's host is lost, or the hosts are still being probed.
         UNKNOWN
     }
 

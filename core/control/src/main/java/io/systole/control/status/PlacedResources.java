@@ -42,7 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds the state of all primitives.
+/// Builds the [PlacedResource] of each primitive for a [ClusterStatus].
 final class PlacedResources {
     private final Element document;
     private final Map<String, List<PlacementPin>> wishes;
@@ -85,8 +85,8 @@ final class PlacedResources {
         this.stops = new RequestedStops(cib);
         this.strays = observation.strays();
         this.past = new PastOperations(new OperationHistories(cib.status()));
-        for (UnconfirmedFailureState alarm : observation.alarms())
-            if (alarm instanceof UnconfirmedFailureState.Open open)
+        for (UnconfirmedFailureState failure : observation.alarms())
+            if (failure instanceof UnconfirmedFailureState.Open open)
                 alarms.put(open.resource(), open);
         observation.failedChecks().forEach(it -> failedChecks.put(it.resource(), it));
         for (PrimitiveState state : observation.primitives())
@@ -116,7 +116,7 @@ final class PlacedResources {
                 primitive.agent().isFenceDevice()
                         ? Kind.FENCE_DEVICE
                         : machines.contains(id) ? Kind.VM : Kind.SERVICE;
-        // After a live migration the host that it has left is cleared up by a stop.
+        // After a live migration a stop cleans up on the source host.
         List<NodeName> hosts =
                 past.withoutStopping(
                         id,
@@ -284,7 +284,7 @@ final class PlacedResources {
                         .distinct()
                         .sorted(Comparator.comparing(NodeName::value, NaturalOrder.INSTANCE))
                         .toList();
-        // The best state of any copy.
+        // The best state of any instance.
         State state =
                 copies.stream()
                         .map(copy -> state(copy, copy.nodes()))

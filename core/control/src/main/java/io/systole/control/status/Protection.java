@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Whether all virtual machines and services run, and would be recovered after the loss of any host.
+/// The verdict at the top of `systole status`: whether all VMs and services run, and would be recovered after the loss of any
+/// host.
 ///
 /// @param reason  without a full stop
 /// @param remedy  what helps, as a sentence
-/// @param command what does that, if it is one command
-/// @param mayLose hosts whose loss was tried: the quorum holds, they can be fenced, and all comes up again
+/// @param command the command that applies the remedy, if a single one does
+/// @param mayLose hosts whose loss was simulated: the quorum holds, they can be fenced, and everything is recovered
 /// @param unknown what could not be found out, as clauses
 public record Protection(
         Level level,
@@ -22,7 +23,7 @@ public record Protection(
         List<String> unknown) {
 
     public enum Urgency {
-        /// All that is down has been stopped on request, or waits for what has.
+        /// Each resource that is down was stopped on request, or waits for one that was.
         REQUESTED,
         USUAL,
         /// A VM runs twice, or VMs stay down until an operator acts.
@@ -35,7 +36,7 @@ public record Protection(
         AT_RISK,
         UNPROTECTED;
 
-        /// `In maintenance`
+        /// Returns the level as text: `In maintenance`.
         private String word() {
             String name = name().toLowerCase(Locale.ROOT).replace('_', ' ');
             return name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
@@ -70,7 +71,7 @@ public record Protection(
         return new Protection(level, urgency, reason, remedy, command, hosts, unknown);
     }
 
-    /// `At risk: xen2 is lost. Repair it …`
+    /// Returns the verdict as text: `At risk: xen2 is lost. Repair it …`.
     public String sentence() {
         return level.word()
                 + ": "

@@ -31,7 +31,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Finds out how well a cluster is protected. The most serious problem decides.
+/// Computes the [Protection] of a cluster, from its present problems and then from the loss of each host. The most serious
+/// problem decides.
 final class ProtectionAssessor {
 
     private final ClusterView view;
@@ -138,7 +139,7 @@ final class ProtectionAssessor {
     private Optional<Protection> lostHost() {
         List<NodeName> lost = hosts(host -> host.state() == HostStatus.State.LOST);
         for (NodeName host : lost) {
-            Optional<String> trouble =
+            Optional<String> problem =
                     snapshot.fencing(host)
                             .map(_ -> "its fencing has failed")
                             .or(() ->
@@ -149,10 +150,10 @@ final class ProtectionAssessor {
                                                             && observed.isFencingEnabled())
                                             .findFirst()
                                             .map(_ -> "no fence device can reach it"));
-            if (trouble.isEmpty()) continue;
+            if (problem.isEmpty()) continue;
             List<String> waiting = resources(it -> it.hosts().contains(host));
             String reason =
-                    "%s is lost, and %s".formatted(host, trouble.get())
+                    "%s is lost, and %s".formatted(host, problem.get())
                             + (waiting.isEmpty()
                                     ? ""
                                     : "; " + subject(waiting, "waits", "wait") + " for it");
@@ -201,11 +202,11 @@ final class ProtectionAssessor {
         List<String> failed = resources(it -> it.state() == State.FAILED);
         if (!failed.isEmpty())
             return Optional.of(atRisk(subject(failed, "has", "have") + " failed", why(failed)));
-        for (UnconfirmedFailureState alarm : observed.alarms())
-            if (alarm instanceof UnconfirmedFailureState.Open open)
+        for (UnconfirmedFailureState failure : observed.alarms())
+            if (failure instanceof UnconfirmedFailureState.Open open)
                 return Optional.of(
                         atRisk(open.describe(), "`systole status --watch` shows the answer."));
-        // A drain restarts elsewhere what can't migrate.
+        // A drain stops the resources that can't migrate, and starts them elsewhere.
         if (!view.isSettled() && !drained().isEmpty()) return Optional.empty();
         List<String> down =
                 resources(it ->
@@ -270,8 +271,8 @@ final class ProtectionAssessor {
     // ---- What would be wrong after the loss of a host.
 
     private Protection afterLosses() {
-        var trials = new HostLosses(view, fencing, hosts, resources);
-        List<HostLoss> losses = trials.all();
+        var hostLosses = new HostLosses(view, fencing, hosts, resources);
+        List<HostLoss> losses = hostLosses.all();
         List<NodeName> drained = drained();
         List<NodeName> mayLose =
                 losses.stream()
@@ -289,7 +290,7 @@ final class ProtectionAssessor {
                         host.state() == HostStatus.State.OFF
                                 && (host.drain().isEmpty()
                                         || snapshot.fencing(host.name()).isPresent()));
-        // That a drain uses up the reserves is no news.
+        // A drain is expected to use up the reserves, so that is not reported.
         boolean isMaintained = missing.isEmpty() && !drained.isEmpty();
         Optional<Protection> risk =
                 losses.stream()
@@ -304,7 +305,7 @@ final class ProtectionAssessor {
         if (isMaintained)
             return inMaintenance(drained, mayLose.isEmpty() && drained.containsAll(untried))
                     .withMayLose(mayLose);
-        var unknown = new ArrayList<>(trials.unknown());
+        var unknown = new ArrayList<>(hostLosses.unknown());
         if (snapshot.reports().fenceHistory().whyUnknown().isPresent())
             unknown.add("whether a fencing has failed, because the fencing history can't be read");
         if (!untried.isEmpty())
@@ -337,14 +338,14 @@ final class ProtectionAssessor {
     private Optional<Protection> risk(HostLoss loss, List<NodeName> missing) {
         return switch (loss) {
             case HostLoss.Survived _, HostLoss.Untried _ -> Optional.empty();
-            case HostLoss.NotFenced(var host, var trouble) ->
+            case HostLoss.NotFenced(var host, var problem) ->
                     Optional.of(
                             Protection.of(
                                             Level.AT_RISK,
                                             "%s can't be fenced: %s"
-                                                    .formatted(host, trouble.reason()),
-                                            trouble.advice())
-                                    .by(trouble.command()));
+                                                    .formatted(host, problem.reason()),
+                                            problem.advice())
+                                    .by(problem.command()));
             case HostLoss.NoQuorum(var host) ->
                     ifLost(
                             host,
@@ -437,7 +438,7 @@ final class ProtectionAssessor {
                 NextStep.undrain(snapshot, drained));
     }
 
-    // ---- Parts.
+    // ---- Helpers.
 
     private List<NodeName> drained() {
         return hosts(host -> Drain.isOn(snapshot.document(), host.name()));

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A `systoled` that has ended or hangs can't report that itself. Its load report grows old.
+/// Detects hosts whose `systoled` has exited or hangs. It can't report that itself, but its load report becomes outdated.
 final class SilentDaemons {
     private SilentDaemons() {}
 
-    /// The reported failures, and one for each host that is silent without a known cause.
+    /// Returns the reported failures, and one for each host that is silent without a known cause.
     static List<TaskFailure> withReportedFailures(Snapshot cluster) {
         var failures = new ArrayList<>(cluster.reports().failures());
         for (HostReport<LoadReport> report : cluster.hostReports(LoadReport.TYPE)) {

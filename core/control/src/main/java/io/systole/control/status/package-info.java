@@ -1,4 +1,4 @@
-/// The state of a cluster as operators see it. The records are those of the API: the names of their components are the names in its JSON.
+/// The state of a cluster as operators see it. The API returns these records, so their component names are JSON names.
 @NullMarked
 package io.systole.control.status;
 

@@ -9,11 +9,12 @@ import io.systole.simulator.remedy.AdvisedImpact;
 import java.util.List;
 import java.util.Optional;
 
-/// What is shown beyond the report, because it was asked for or is worth showing unasked.
+/// The explanations that accompany a plan, because the user has asked for them or they are worth showing anyway. [WhyText]
+/// formats those for `why` and `why-not`.
 ///
 /// @param whys    answers to "why?"
 /// @param whyNots answers to "why not there?"
-/// @param choices how places were chosen; of those asked about, or of all
+/// @param choices how nodes were chosen, for the resources asked about or for all
 /// @param impact  what the plan means for everything that runs
 public record Answers(
         List<AdvisedAnswer<Why>> whys,

@@ -13,11 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// Findings of an audit that have one cause, such as those of a drain and a failure of the same host.
+/// A group of audit findings with one cause, such as those for the drain and the failure of the same host. `audit` and `doctor`
+/// report it as one problem.
 ///
 /// @param findings the worst first
 public record AuditProblem(List<AuditFinding> findings) {
-    /// The worst first.
+    /// Groups the findings, the worst first.
     public static List<AuditProblem> of(List<AuditFinding> findings) {
         var alike = new LinkedHashMap<Object, List<AuditFinding>>();
         for (AuditFinding it : findings) {
@@ -37,7 +38,7 @@ public record AuditProblem(List<AuditFinding> findings) {
         return alike.values().stream().map(AuditProblem::new).toList();
     }
 
-    /// `If xen1 is drained or fails, web restarts.`
+    /// Returns a sentence such as `If xen1 is drained or fails, web restarts.`
     public String what() {
         var events = new LinkedHashMap<String, List<String>>();
         for (HostScenario event : HostScenario.values()) {
@@ -93,7 +94,7 @@ public record AuditProblem(List<AuditFinding> findings) {
         };
     }
 
-    /// Without a full stop.
+    /// Returns the cause, without a full stop.
     public String cause() {
         return findings.getFirst().cause();
     }

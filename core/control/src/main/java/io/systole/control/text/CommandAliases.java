@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Commands of Pacemaker's tools, of pcs and of crmsh that are accepted as aliases.
+/// Maps command names of Pacemaker's tools, pcs and crmsh to those of `systole`, which accepts them as aliases.
 public final class CommandAliases {
     private static final Map<String, String> OURS =
             Map.ofEntries(
@@ -23,12 +23,12 @@ public final class CommandAliases {
 
     private CommandAliases() {}
 
-    /// Our words for the command, which may be two.
+    /// Returns Systole's name for the command, which may be two words.
     public static Optional<String> ours(String command) {
         return Optional.ofNullable(OURS.get(command));
     }
 
-    /// The same line in our words.
+    /// Returns the command line with its alias replaced.
     public static List<String> translated(List<String> line) {
         Optional<String> ours = line.isEmpty() ? Optional.empty() : ours(line.getFirst());
         if (ours.isEmpty()) return line;

@@ -16,9 +16,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The dependencies as an indented tree, in which each ordering appears once.
+/// Formats the dependencies between resources for `systole depend`, as an indented tree in which each ordering appears once.
 ///
-/// Resources that nothing depends on share their lines. So do all that depend on a clone: storage would be the root of everything.
+/// Resources without dependants share a line. So do all that depend on a clone: otherwise storage would be the root of
+/// everything.
 public final class DependencyTree {
     /// A longer chain continues as a tree of its own.
     private static final int DEEPEST = 12;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// How text is laid out for its reader.
+/// The settings for text output: its width, the syntax of suggested commands, the detail and the time zone.
 ///
 /// @param width          in columns; commands and tables may be wider
 /// @param tool           whose commands are shown
@@ -23,14 +23,14 @@ public record Display(
     public static final int USUAL_WIDTH = 100;
     public static final int LEAST_WIDTH = 60;
 
-    /// For text whose reader is not known. Its commands work on every cluster.
+    /// The settings for an unknown reader. The commands that they show work on every cluster.
     public static final Display PORTABLE =
             new Display(USUAL_WIDTH, Tool.PACEMAKER, true, false, Optional.empty());
 
     private static final Pattern TIME =
             Pattern.compile("(?<=\\b(?:at|until|from|since) )\\d{4}-\\d\\d-\\d\\dT[\\d:.]{8,}Z");
 
-    /// The scheduler knows no time zone, so its sentences have their times in UTC.
+    /// Converts the times in a text to the reader's zone. The scheduler knows no time zone, so its sentences have UTC.
     public String localized(String text) {
         return zone.map(it -> localized(text, it)).orElse(text);
     }
@@ -47,7 +47,7 @@ public record Display(
                 });
     }
 
-    /// Each step on a line of its own; if verbose, a line for each tool.
+    /// Returns one line for each step; if verbose, a line for each tool.
     public List<String> commands(List<Commands> steps) {
         if (!verbose)
             return steps.stream()

@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The state of hosts, in words.
+/// Describes a [HostState] in sentences, with the reasons why a host can't be emptied and the next step.
 public final class HostStateText {
-    /// Just after Pacemaker's start the document of a host has no status, whatever runs in the cluster.
+    /// Just after Pacemaker's start a host's CIB has no status, whatever runs in the cluster.
     public static final String NOT_JOINED =
             "this host has not joined the cluster yet, so it does not know what runs where";
 
     private HostStateText() {}
 
-    /// The state of a host and its reason, in a sentence.
+    /// Describes the state of a host and its reason.
     public static String why(ClusterView view, NodeName host) {
         Optional<String> run =
                 MaintenanceRun.current(view.document())
@@ -73,7 +73,7 @@ public final class HostStateText {
         };
     }
 
-    /// What follows for a host that is lost, and that no attempt to fence has failed for.
+    /// Describes what happens next to a lost host whose fencing has not failed.
     public static String afterLoss(Snapshot cluster, NodeName host) {
         if (!cluster.observe().isFencingEnabled() || cluster.observe().isInMaintenanceMode())
             return "Repair it, and start Pacemaker there.";
@@ -82,7 +82,7 @@ public final class HostStateText {
                 : "Without quorum it can't be fenced. Bring it back, and start Pacemaker there.";
     }
 
-    /// `xen1 is shutting down; web, db have yet to leave`
+    /// Returns a clause such as `xen1 is shutting down; web, db have yet to leave`.
     public static String shuttingDown(NodeName host, HostState.ShuttingDown state) {
         List<String> remaining = state.remaining();
         return host
@@ -95,7 +95,7 @@ public final class HostStateText {
                                         remaining.size() == 1 ? "has" : "have"));
     }
 
-    /// `xen1 was fenced by xen2 at …`
+    /// Returns a clause such as `xen1 was fenced by xen2 at …`.
     public static String fenced(PastFencing fencing) {
         return "%s was %s at %s"
                 .formatted(
@@ -106,17 +106,17 @@ public final class HostStateText {
                         fencing.at().truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /// What to do about a lost host that can't be fenced.
+    /// Returns the advice for a lost host that can't be fenced.
     public static String confirmation(NodeName host) {
         return "Make sure that %s is off, then: systole fence confirm %s".formatted(host, host);
     }
 
-    /// Why it does not leave, without a subject.
+    /// Returns why a resource does not leave its host, as a clause.
     public static String because(HostState.Remaining remaining) {
         return remaining.failures().isEmpty() ? remaining.because() : failed(remaining.failures());
     }
 
-    /// `its migration has failed once to xen1 and 3 times to xen3`
+    /// Returns a clause such as `its migration has failed once to xen1 and 3 times to xen3`.
     public static String failed(List<PrimitiveState.FailedMigration> failures) {
         return failures.stream()
                 .map(it ->
@@ -127,7 +127,7 @@ public final class HostStateText {
                 .collect(Collectors.joining(" and ", "its migration has failed ", ""));
     }
 
-    /// `xen1 can NOT be emptied: web stays, for …`
+    /// Returns sentences such as `xen1 can NOT be emptied: web stays: …`.
     public static String blocked(NodeName host, HostState.Blocked blocked) {
         if (blocked.isInDoubt())
             return "%s %s. %s"
@@ -165,7 +165,7 @@ public final class HostStateText {
         return text.toString();
     }
 
-    /// Each reason once, with the resources that have it.
+    /// Returns each reason once, with the resources that have it.
     private static List<String> reasons(HostState.Blocked blocked) {
         var alike = new LinkedHashMap<String, List<String>>();
         for (HostState.Remaining it : blocked.causes())

@@ -12,8 +12,8 @@ import java.util.HashSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/// What a plan means for everything that runs: the count on the first line, then every outage with what forces it and
-/// what would avoid it, then what stays where it is, and why.
+/// Formats the impact of a plan on the running resources: the counts on the first line, then each outage with its cause and its
+/// fix, then the resources that are held, and why.
 public final class ImpactText {
     private ImpactText() {}
 
@@ -21,7 +21,7 @@ public final class ImpactText {
         return withTrouble(new WrappedText(display).paragraph(count(advised.report())), advised);
     }
 
-    /// The same, and before the outages what moves live.
+    /// Like [#render], but lists the live migrations before the outages.
     public static String withMoves(AdvisedImpact advised, Display display) {
         ImpactReport impact = advised.report();
         var text = new WrappedText(display).paragraph(count(impact));
@@ -77,7 +77,7 @@ public final class ImpactText {
         return text.toString();
     }
 
-    /// `3 resources move live, 0 outages`
+    /// Returns a summary such as `3 resources move live, 0 outages`.
     public static String count(ImpactReport impact) {
         return count(impact.live().size(), impact.outages().size(), impact.doubts().size());
     }
@@ -90,7 +90,7 @@ public final class ImpactText {
         return doubts == 0 ? text : text + ", %d in doubt".formatted(doubts);
     }
 
-    /// `web stops on xen1 and starts again on xen2`
+    /// Returns a clause such as `web stops on xen1 and starts again on xen2`.
     public static String what(ResourceImpact.Outage outage) {
         String end =
                 outage.promotedOn()

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A maintenance run, in words.
+/// Describes the state of a maintenance run in sentences, with advice if it needs the operator.
 public final class MaintenanceText {
     private MaintenanceText() {}
 
-    /// `xen2: failed`
+    /// Returns a line such as `xen2: failed`.
     public static String host(Snapshot cluster, NodeName host, State state) {
         List<Remark> remarks = MaintenanceRun.remarks(cluster, host);
         String word =
@@ -33,13 +33,13 @@ public final class MaintenanceText {
                 + (remarks.contains(Remark.ABORTED) ? ", the run was aborted" : "");
     }
 
-    /// `waiting for its reboot for 3 min`
+    /// Returns a phrase such as `waiting for its reboot for 3 min`.
     public static Optional<String> reboot(Snapshot cluster, NodeName host) {
         return MaintenanceRun.formerBoot(cluster.document(), host)
                 .map(_ -> "waiting for its reboot" + lasting(waited(cluster, host)));
     }
 
-    /// Unknown for a reboot that an earlier version has begun.
+    /// Returns the time since the reboot began, or empty if an earlier version has begun it.
     public static Optional<Duration> waited(Snapshot cluster, NodeName host) {
         return MaintenanceRun.rebootBegan(cluster.document(), host)
                 .map(it -> Duration.between(it, cluster.now()));
@@ -51,7 +51,7 @@ public final class MaintenanceText {
                 .orElse("");
     }
 
-    /// Of a run that is not over.
+    /// Summarizes the run, or returns empty if it is over.
     public static Optional<String> summary(Snapshot cluster) {
         var run = MaintenanceRun.of(cluster.document());
         if (run.values().stream().allMatch(State::isOver)) return Optional.empty();
@@ -61,11 +61,11 @@ public final class MaintenanceText {
                         .collect(Collectors.joining("; ", "A maintenance run is open (", ").")));
     }
 
-    /// What to do about a run that may not continue by itself.
+    /// Returns the advice for a run that may not continue by itself.
     public static Optional<String> next(Snapshot cluster) {
         Element document = cluster.document();
         if (unhealthy(document).isPresent()) return unhealthy(document);
-        RunOptions terms = RunOptions.of(document);
+        RunOptions options = RunOptions.of(document);
         Optional<NodeName> current = MaintenanceRun.current(document);
         Optional<String> away =
                 current.filter(host -> MaintenanceRun.formerBoot(document, host).isPresent())
@@ -77,22 +77,22 @@ public final class MaintenanceText {
                                         ::formatted)
                         .orElse("");
         if (MaintenanceRun.isInterrupted(cluster)) {
-            String interrupted = "The run is interrupted: " + terms.resumption();
+            String interrupted = "The run is interrupted: " + options.resumption();
             return Optional.of(away.map(it -> interrupted + ". " + it).orElse(interrupted + skip));
         }
         if (away.isPresent()) return away;
         if (skip.isEmpty()) return unaccepted(document);
         boolean isWaiting =
-                (terms.reboots() && !terms.hasCommand())
+                (options.reboots() && !options.hasCommand())
                         || MaintenanceRun.remarks(cluster, current.orElseThrow()).stream()
-                                .anyMatch(it -> it != Remark.ABORTED || !terms.hasCommand());
-        var resumed = new RunOptions(terms.reboots(), terms.hasWork() || !terms.reboots(), false);
+                                .anyMatch(it -> it != Remark.ABORTED || !options.hasCommand());
+        var resumed = new RunOptions(options.reboots(), options.hasWork() || !options.reboots(), false);
         return current.filter(_ -> isWaiting)
                 .map(host ->
                         "To do the work on %s: %s%s".formatted(host, resumed.resumption(), skip));
     }
 
-    /// The ways out if a host does not come back from its reboot.
+    /// Returns the advice for a host that does not come back from its reboot.
     public static String notBack(Element document, NodeName host, Optional<Duration> waited) {
         String state =
                 CibValues.isOnline(document, host)
@@ -102,7 +102,7 @@ public final class MaintenanceText {
                 + " To continue without it: systole maintenance skip. To skip the remaining hosts: systole maintenance abort";
     }
 
-    /// Present if the run has paused for a failed check.
+    /// Returns a message if the run has paused for a failed service check.
     public static Optional<String> unhealthy(Element document) {
         return Optional.of(RunOptions.pausedFor(document))
                 .filter(it -> !it.isEmpty())
@@ -111,7 +111,7 @@ public final class MaintenanceText {
                                 .formatted(NameList.and(it), RunOptions.of(document).resumption()));
     }
 
-    /// Present if the run has paused for lack of consent.
+    /// Returns a message if the run has paused for lack of consent.
     public static Optional<String> unaccepted(Element document) {
         for (NodeName host : MaintenanceRun.remaining(document)) {
             List<String> names = MaintenanceRun.unaccepted(document, host);

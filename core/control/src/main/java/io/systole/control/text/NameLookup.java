@@ -10,27 +10,27 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Checks the names of hosts and VMs, and suggests corrections.
+/// Lists the resource names that commands accept, and builds the error messages for unknown names, with spelling suggestions.
 public final class NameLookup {
     private static final int MOST_LISTED = 8;
 
     private NameLookup() {}
 
-    /// `There is no host 'xen3'. Maybe you mean 'xen2'.`
+    /// Returns a message such as `There is no host 'xen3'. Maybe you mean 'xen2'.`
     ///
     /// @param kind host, VM …
     public static String unknown(String kind, String name, List<String> known) {
         return "There is no %s '%s'. %s".formatted(kind, name, guess(name, known, all(known)));
     }
 
-    /// `There are xen1, xen2.`
+    /// Returns a sentence such as `There are xen1, xen2.`
     public static String all(List<String> known) {
         return known.size() > MOST_LISTED
                 ? "`systole status` lists them."
                 : "There are " + String.join(", ", known) + ".";
     }
 
-    /// For a name that is none of the known VMs or resources.
+    /// Returns the message for a name that is none of the known VMs or resources.
     public static String unknownVm(Element document, String name, List<String> known) {
         if (CibValues.hosts(document).containsKey(new NodeName(name)))
             return "%s is a host, not a VM. To empty it: systole drain %1$s".formatted(name);
@@ -44,14 +44,14 @@ public final class NameLookup {
                                 .formatted(name));
     }
 
-    /// For a name that is no host.
+    /// Returns the message for a name that is no host.
     public static String unknownHost(Element document, String name, List<String> known) {
         return movable(document).contains(name)
                 ? "%s is no host. To move it: systole migrate %1$s".formatted(name)
                 : unknown("host", name, known);
     }
 
-    /// The right order, if a command has got its VM and its host the wrong way round.
+    /// Returns the corrected command if its VM and its host are swapped.
     public static Optional<String> swapped(
             Element document, String command, String vm, String host) {
         return CibValues.hosts(document).containsKey(new NodeName(vm))
@@ -61,23 +61,23 @@ public final class NameLookup {
                 : Optional.empty();
     }
 
-    /// A correction if there is one, else the other sentence.
+    /// Returns a spelling suggestion, or `otherwise` if there is none.
     public static String guess(String misspelled, List<String> known, String otherwise) {
         String guess = new SpellingSuggestion(known).advice(misspelled);
         return guess.isEmpty() ? otherwise : guess;
     }
 
-    /// The primitives that a resource consists of.
+    /// Returns the primitives that a resource consists of.
     public static List<String> parts(Element document, String resource) {
         return ResourceSettings.primitives(document, resource);
     }
 
-    /// Resources that can be moved on their own.
+    /// Returns the resources that can be moved on their own.
     public static List<String> movable(Element document) {
         return ResourceSettings.movable(document).map(Element::id).toList();
     }
 
-    /// Resources that can be started and stopped on their own: also clones, and members of groups, but no fence devices.
+    /// Returns the resources that can be started and stopped on their own: also clones and group members, but no fence devices.
     public static List<String> startable(Element document) {
         return CibValues.entries(document, "resources")
                 .flatMap(resource ->
@@ -90,7 +90,7 @@ public final class NameLookup {
                 .toList();
     }
 
-    /// `xen1, xen2`
+    /// Returns the names as `xen1, xen2`.
     public static String list(List<NodeName> hosts) {
         return hosts.stream().map(NodeName::value).collect(Collectors.joining(", "));
     }

@@ -6,11 +6,11 @@ import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 
-/// Whether a host may be shut down, in words.
+/// Describes in sentences whether a host can be shut down without losing the quorum.
 public final class ShutdownText {
     private ShutdownText() {}
 
-    /// About a host on which nothing runs.
+    /// Returns the verdict for a host on which nothing runs.
     public static String ofEmpty(NodeName host, ShutdownSafety shutdown) {
         String verdict =
                 switch (shutdown) {
@@ -24,7 +24,7 @@ public final class ShutdownText {
         return host + verdict + note(host, shutdown).map(it -> " " + it).orElse("");
     }
 
-    /// `may be shut down`
+    /// Returns a phrase such as `may be shut down`.
     public static String brief(ShutdownSafety shutdown) {
         return switch (shutdown) {
             case ShutdownSafety.Harmless _ -> "may be shut down";
@@ -33,7 +33,7 @@ public final class ShutdownText {
         };
     }
 
-    /// Why it must stay on, or what to mind while it is off.
+    /// Returns why the host must stay on, or a warning for the time that it is off.
     public static Optional<String> note(NodeName host, ShutdownSafety shutdown) {
         return switch (shutdown) {
             case ShutdownSafety.Harmless(var waitsForAll) ->
@@ -69,7 +69,7 @@ public final class ShutdownText {
                         others.isEmpty() ? "what is missing" : String.join(" or ", others));
     }
 
-    /// What follows from the loss of the quorum.
+    /// Describes the effect of losing the quorum.
     public static String consequence(QuorumLoss then) {
         return switch (then) {
             case STOP -> "all VMs would be stopped";

@@ -11,7 +11,7 @@ import io.systole.scheduler.observe.PrimitiveState;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What a cluster that is not at rest waits for, in words.
+/// Describes what a busy cluster is waiting for: a fencing, operations, services or a retry. Commands show it while they wait.
 public final class WaitingText {
     private static final int MOST_NAMED = 3;
 
@@ -54,7 +54,7 @@ public final class WaitingText {
                         .collect(Collectors.joining("; "));
         if (operations.isEmpty() && !services.isEmpty())
             return Optional.of("Waiting for " + services + ".");
-        // The probes of a migration that may still be copying are no news.
+        // The probes for a migration that may still be copying are not worth reporting.
         if (operations.isEmpty()
                 && observed.primitives().stream()
                         .anyMatch(it -> it.doubt().filter(UncertainVm::endsByItself).isPresent()))

@@ -15,7 +15,7 @@ import io.systole.simulator.remedy.AdvisedAnswer;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/// Answers to "why?" and "why not there?", in paragraphs.
+/// Formats the answers of `why` and `why-not` as paragraphs: the outcome, its causes, and a fix.
 public final class WhyText {
     private static final int DEEPEST_INDENT = 8;
 
@@ -50,7 +50,8 @@ public final class WhyText {
         return String.join("\n", paragraphs);
     }
 
-    /// Instances are placed one after another, and what is left where it is isn't placed at all: their scores would mislead.
+    /// Scores would mislead for clone instances, which are placed one after another, and for resources that are left where they
+    /// are.
     private static boolean isChosenByScores(Why why) {
         return why.resource().equals(why.outcome().name())
                 && why.causes().stream()
@@ -90,33 +91,33 @@ public final class WhyText {
         if (choice.standings().isEmpty()) return;
         int width =
                 choice.standings().stream()
-                        .mapToInt(standing -> standing.node().value().length())
+                        .mapToInt(rating -> rating.node().value().length())
                         .max()
                         .orElse(1);
         text.paragraph("  ", "How the nodes compare:");
-        for (NodeRating standing : choice.standings())
+        for (NodeRating rating : choice.standings())
             text.labelled(
-                    ("    %-" + width + "s  ").formatted(standing.node()), render(standing, words));
+                    ("    %-" + width + "s  ").formatted(rating.node()), render(rating, words));
     }
 
-    private static String render(NodeRating standing, OperatorReasonText words) {
-        var text = new StringBuilder("score ").append(standing.score());
-        if (standing.chosen()) text.append(", chosen");
+    private static String render(NodeRating rating, OperatorReasonText words) {
+        var text = new StringBuilder("score ").append(rating.score());
+        if (rating.chosen()) text.append(", chosen");
         String weights =
-                standing.weights().stream().map(ScorePart::describe).collect(joining(", "));
+                rating.weights().stream().map(ScorePart::describe).collect(joining(", "));
         if (!weights.isEmpty()) text.append(" (").append(weights).append(')');
 
         // A ban that is listed among the weights needs no sentence, and makes any comparison
         // pointless.
         var obstacles =
-                standing.obstacles().stream()
+                rating.obstacles().stream()
                         .filter(it ->
-                                !standing.score().isMinusInfinity()
+                                !rating.score().isMinusInfinity()
                                         || !(it.reason() instanceof Reason.Outweighed))
                         .filter(it ->
                                 !(it.reason() instanceof Reason.Banned ban
                                         && it.because().isEmpty()
-                                        && standing.weights().contains(ban.by())))
+                                        && rating.weights().contains(ban.by())))
                         .toList();
         if (obstacles.isEmpty()) return text.toString();
         return text
@@ -124,7 +125,7 @@ public final class WhyText {
                 + obstacles.stream().map(it -> brief(it, words)).distinct().collect(joining("; "));
     }
 
-    /// Where all scores stand in view, a comparison need not repeat them.
+    /// The table shows all scores, so a comparison need not repeat them.
     private static String brief(Cause obstacle, OperatorReasonText words) {
         return obstacle.reason() instanceof Reason.Outweighed it
                 ? it.otherNode() + " is preferred"

@@ -19,22 +19,22 @@ public final class WrappedText {
         this.display = display;
     }
 
-    /// Further lines are indented by two.
+    /// Adds a paragraph with a hanging indent of two columns.
     public WrappedText paragraph(String paragraph) {
         return paragraph("", paragraph);
     }
 
-    /// Further lines are indented by two more than the indent.
+    /// Adds an indented paragraph, whose further lines are indented by two more columns.
     public WrappedText paragraph(String indent, String paragraph) {
         return wrap(indent, paragraph, indent + "  ");
     }
 
-    /// Further lines begin below the text after the label.
+    /// Adds a paragraph whose further lines align with the text after the label.
     public WrappedText labelled(String label, String paragraph) {
         return wrap(label, paragraph, " ".repeat(label.length()));
     }
 
-    /// Each line as a paragraph. One that is indented or fits is left as it is.
+    /// Adds each line as a paragraph. A line that is indented or fits is left as it is.
     public WrappedText lines(String lines) {
         for (String line : display.localized(lines).lines().toList()) {
             if (line.startsWith(" ") || line.length() <= display.width()) verbatim(line + "\n");

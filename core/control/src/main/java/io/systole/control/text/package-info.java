@@ -1,4 +1,4 @@
-/// Answers, plans and states in words, and the names and commands that operators type.
+/// Formats answers, plans and states as text, and looks up the names and commands that operators type.
 @NullMarked
 package io.systole.control.text;
 

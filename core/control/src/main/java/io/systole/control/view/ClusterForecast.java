@@ -9,10 +9,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What an unsettled cluster has yet to do, and how that ends. Worked out on first use, because it takes several plans.
+/// Predicts the remaining work of an unsettled cluster and its outcome, for a [ClusterView]. It is computed on first use, because
+/// it takes several plans.
 public final class ClusterForecast {
 
-    /// Nothing counts as settled.
+    /// A forecast in which nothing counts as settled.
     static final ClusterForecast UNKNOWN =
             new ClusterForecast(null, ClusterView::staysWithoutAdvice);
 
@@ -34,7 +35,7 @@ public final class ClusterForecast {
         return work;
     }
 
-    /// What will still be held on a node that it should leave.
+    /// Returns the resources that will still be held on a node that they should leave.
     synchronized List<AdvisedAnswer<HeldResource>> stays() {
         if (stays == null) stays = work().map(RemainingWork::atRest).map(advice).orElse(List.of());
         return stays;

@@ -26,7 +26,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
 
-/// A document, and what the scheduler decides for it.
+/// A [Snapshot] of a cluster with the scheduler's decision for it. It gives the state of each host, and shows whether the cluster
+/// is settled, that is, has nothing under way or due.
 ///
 /// A resource or a host may be settled while others are not, so that one long migration does not hold up all requests.
 ///
@@ -35,7 +36,7 @@ import java.util.function.Function;
 /// @param outdated  when time alone may change the answers
 /// @param stays     resources that should leave their node, but are held there
 /// @param skippedMoves   moves that are not made for a mere preference
-/// @param outlook   what an unsettled cluster has yet to do
+/// @param outlook   the remaining work of an unsettled cluster
 public record ClusterView(
         Snapshot snapshot,
         boolean isSettled,
@@ -47,7 +48,7 @@ public record ClusterView(
 
     private static final String FEATURE_SET = "3.19.0";
 
-    /// @param fallback the policy if the document names none
+    /// @param fallback the policy if the CIB names none
     public static ClusterView of(Element document, Instant now, Policy fallback) {
         return of(new Snapshot(document, now, named -> named.orElse(fallback)));
     }
@@ -56,7 +57,7 @@ public record ClusterView(
         return of(snapshot, Advisor::stays);
     }
 
-    /// Quicker, as no remedies are tried for what stays.
+    /// Returns a view without remedies for the held resources, which is quicker.
     public static ClusterView withoutAdvice(Snapshot snapshot) {
         return of(snapshot, ClusterView::staysWithoutAdvice);
     }
@@ -92,7 +93,7 @@ public record ClusterView(
                 outlook);
     }
 
-    /// Without asking the scheduler.
+    /// Returns a view in which nothing is settled, without running the scheduler.
     public static ClusterView unsettled(Snapshot snapshot) {
         return unsettled(snapshot, ClusterForecast.UNKNOWN);
     }
@@ -102,7 +103,7 @@ public record ClusterView(
                 snapshot, false, Optional.empty(), Optional.empty(), List.of(), List.of(), outlook);
     }
 
-    /// Of a simulated cluster, which keeps the histories of migrations.
+    /// Returns the view of a simulated cluster, which keeps the histories of migrations.
     public static ClusterView atRest(Snapshot snapshot) {
         Schedule schedule = snapshot.schedule();
         return new ClusterView(
@@ -123,7 +124,7 @@ public record ClusterView(
         return snapshot.now();
     }
 
-    /// Nothing is under way or due for any part of the resource.
+    /// Whether nothing is under way or due for any part of the resource.
     public boolean isSettled(String resource) {
         if (isSettled) return true;
         List<String> parts = ResourceSettings.primitives(document(), resource);
@@ -131,14 +132,14 @@ public record ClusterView(
                 && outlook.work().filter(it -> parts.stream().noneMatch(it::concerns)).isPresent();
     }
 
-    /// Nothing is under way or due on the host.
+    /// Whether nothing is under way or due on the host.
     public boolean isSettled(NodeName host) {
         return isSettled
                 || (!snapshot.active().isBusy(host)
                         && outlook.work().filter(it -> !it.concerns(host)).isPresent());
     }
 
-    /// Whether the scheduler will retry something by itself. To be asked for what is settled.
+    /// Whether the scheduler will retry something by itself. Call it only for a resource or host that is settled.
     public boolean awaitsRetry() {
         return nextTryAtRest().isPresent();
     }
@@ -147,7 +148,7 @@ public record ClusterView(
         return isSettled ? nextTry : outlook.nextTry();
     }
 
-    /// Whether the document can be changed without harm to what is under way.
+    /// Whether the CIB can be changed without harm to running operations.
     ///
     /// Each change ends the transition. Queued migrations would then wait for the longest running one, and Pacemaker's
     /// rules restart a VM whose migration is half done if they choose another host for it.
@@ -157,7 +158,7 @@ public record ClusterView(
                         && outlook.work().filter(it -> !it.hasQueuedMigration()).isPresent());
     }
 
-    /// Whether the quorum holds without this host, and without those that may have been told before that they may go.
+    /// Returns whether the quorum holds without this host, and without those that were possibly cleared for shutdown before it.
     public ShutdownSafety shutdown(NodeName host) {
         Element document = document();
         List<NodeName> hosts = snapshot.clusterNodes();
@@ -172,7 +173,7 @@ public record ClusterView(
         return ShutdownSafety.of(host, others, snapshot.votes(), snapshot.quorumLoss());
     }
 
-    /// The earlier drain keeps its permission. Where the order is not known, each must reckon with the other.
+    /// A host that was drained earlier keeps its permission to shut down. If the order is unknown, each must allow for the other.
     private boolean mayGoBefore(NodeName other, NodeName host) {
         Element document = document();
         if (!CibValues.isOnline(document, other) || CibValues.isShuttingDown(document, other))
@@ -239,12 +240,12 @@ public record ClusterView(
                 || state.doubt().filter(it -> it.concerns(host)).isPresent();
     }
 
-    /// The doubts about the parts of a resource.
+    /// Returns the parts of a resource that are in doubt.
     public List<UncertainVm> doubts(String resource) {
         return parts(resource).stream().flatMap(it -> it.doubt().stream()).toList();
     }
 
-    /// The primitives that a resource consists of.
+    /// Returns the primitives that a resource consists of.
     public List<PrimitiveState> parts(String resource) {
         List<String> parts = ResourceSettings.primitives(document(), resource);
         return snapshot.observe().primitives().stream()
@@ -252,7 +253,7 @@ public record ClusterView(
                 .toList();
     }
 
-    /// It may run there whatever the host has answered.
+    /// A VM in doubt may run on the host, whatever the host has reported.
     private static HostState.Remaining inDoubt(PrimitiveState state) {
         String because =
                 state.doubt().map(UncertainVm::because).orElseGet(state.migration()::describe);
@@ -265,14 +266,14 @@ public record ClusterView(
                 state.doubt());
     }
 
-    /// It is dead, but counts as running until its host leaves: only then would its dependents be stopped.
+    /// A failed, unmanaged resource counts as running until its host leaves: only then would its dependants be stopped.
     private HostState.Remaining unrecovered(String resource) {
         String because = "it has failed there, and the cluster may not recover it";
         return new HostState.Remaining(
                 resource, because, cleanUp("", resource), List.of(), because);
     }
 
-    /// Empty if the clean-up would do harm.
+    /// Returns the advice to clean up the resource, or an empty string if that would do harm.
     private String cleanUp(String first, String resource) {
         return Advisor.of(snapshot.schedule())
                 .check(it -> it.cleanUp(resource))

@@ -18,18 +18,18 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/// Which fence devices can reach which hosts, by their configuration.
+/// Reads from the CIB's configuration which fence devices can reach which hosts.
 public final class FenceDevices {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
     private FenceDevices() {}
 
-    /// The devices in the configuration, by their ids.
+    /// Returns the ids of all configured devices.
     public static List<String> all(Element document) {
         return devices(document).stream().map(Element::id).toList();
     }
 
-    /// The devices that are configured for the host. One without a list of hosts is asked by the cluster, and counts for all.
+    /// Returns the usable devices for the host. One without a host list is queried by the cluster, and counts for all hosts.
     public static List<String> reaching(Element document, NodeName host) {
         return devices(document).stream()
                 .filter(device -> isConfiguredFor(device, host))
@@ -39,7 +39,7 @@ public final class FenceDevices {
                 .toList();
     }
 
-    /// Also those that can't be used.
+    /// Returns the devices that are configured for the host, including those that can't be used.
     public static List<String> configuredFor(Element document, NodeName host) {
         return devices(document).stream()
                 .filter(it -> isConfiguredFor(it, host))
@@ -47,7 +47,7 @@ public final class FenceDevices {
                 .toList();
     }
 
-    /// The devices without a list of hosts: only they themselves know which hosts they reach.
+    /// Returns the devices without a host list. Only the devices themselves know which hosts they reach.
     public static List<String> withoutHostList(Element document) {
         return devices(document).stream()
                 .filter(device -> !isWatchdog(device))
@@ -58,13 +58,13 @@ public final class FenceDevices {
                 .toList();
     }
 
-    /// A host from which a device is banned does not use it. Standby does not matter.
+    /// Returns a test of whether a device is banned from a host, which then does not use it. Standby does not matter.
     public static BiPredicate<String, NodeName> bans(Snapshot cluster) {
         var bans = Scheduler.fenceDeviceBans(cluster.cib(), cluster.now());
         return (device, host) -> bans.getOrDefault(device, List.of()).contains(host);
     }
 
-    /// The levels of the fencing topology for the host. All devices of one level must work.
+    /// Returns the levels of the fencing topology for the host. All devices of one level must work.
     public static List<List<String>> levels(Element document, NodeName host) {
         return section(document, "fencing-topology")
                 .filter(level -> isFor(level, document, host))
@@ -105,7 +105,7 @@ public final class FenceDevices {
         return device.attribute("type", "").equals("fence_watchdog");
     }
 
-    /// The time that the cluster gives a device without a timeout of its own.
+    /// Returns the timeout for a device that has none of its own.
     public static Duration timeout(Element document) {
         return option(document, "fencing-timeout", "stonith-timeout")
                 .flatMap(Interval::parse)
@@ -114,13 +114,13 @@ public final class FenceDevices {
                 .orElse(DEFAULT_TIMEOUT);
     }
 
-    /// The new name counts only if the cluster's Pacemaker knows it.
+    /// The option's new name counts only if the cluster's Pacemaker knows it.
     private static Optional<String> option(Element document, String name, String oldName) {
         return CibValues.option(document, nameInUse(document, name))
                 .or(() -> CibValues.option(document, oldName));
     }
 
-    /// The name under which fencing has been switched off.
+    /// Returns the name of the cluster option by which fencing has been switched off.
     public static String enablingOption(Element document) {
         String name = nameInUse(document, "fencing-enabled");
         return CibValues.option(document, name).isPresent() ? name : "stonith-enabled";

@@ -6,31 +6,32 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The state of a host, for an operator.
+/// The state of a host as operators see it, including the progress of a drain. [ClusterView#host] computes it.
 public sealed interface HostState {
-    /// It can run resources.
+    /// The host can run resources.
     record Active() implements HostState {}
 
-    /// It can run resources again, and these are still on their way back.
+    /// The host is back in service after a drain, and the `missing` resources are still on their way back.
     record Refilling(List<String> missing) implements HostState {}
 
-    /// Pacemaker is stopping there without a drain, for example for a reboot.
+    /// Pacemaker is stopping on the host without a drain, for example for a reboot.
     record ShuttingDown(List<String> remaining) implements HostState {}
 
     record Draining(List<String> remaining) implements HostState {}
 
-    /// It can't be emptied at present.
+    /// The host is being drained, but can't be emptied at present.
     ///
     /// @param nextTry when the scheduler retries by itself
-    /// @param exhausted the VMs among them that have used up their `migration-attempts`
-    /// @param clones those among them that are instances of clones
+    /// @param exhausted the remaining VMs that have used up their `migration-attempts`
+    /// @param clones the remaining resources that are instances of clones
     record Blocked(
             List<Remaining> remaining,
             Optional<Instant> nextTry,
             List<String> exhausted,
             List<String> clones)
             implements HostState {
-        /// Without the instances of clones, unless only such remain: they stay for the VMs that need them.
+        /// Returns the remaining resources without clone instances, which stay for the VMs that need them, unless only those
+        /// remain.
         public List<Remaining> causes() {
             var single = remaining.stream().filter(it -> !clones.contains(it.resource())).toList();
             return single.isEmpty() ? remaining : single;
@@ -47,7 +48,7 @@ public sealed interface HostState {
                     && remaining.stream().anyMatch(it -> !it.failures().isEmpty());
         }
 
-        /// Whether nothing but doubts keep the host from being empty.
+        /// Whether only VMs in doubt keep the host from being empty.
         public boolean isInDoubt() {
             return remaining.stream().allMatch(it -> it.doubt().isPresent());
         }
@@ -59,12 +60,14 @@ public sealed interface HostState {
                     .anyMatch(UncertainVm::endsByItself);
         }
 
-        /// `web, db`
+        /// Returns the remaining resources as text: `web, db`.
         public String names() {
             return String.join(", ", remaining.stream().map(Remaining::resource).toList());
         }
     }
 
+    /// A resource that keeps a drained host from being empty.
+    ///
     /// @param because why it does not leave, without a subject
     /// @param remedy  what would allow it to leave; may be empty
     record Remaining(
@@ -84,13 +87,12 @@ public sealed interface HostState {
         }
     }
 
-    /// Nothing runs there. Pacemaker must be stopped before the host is powered off, or the other hosts fence
-    /// it.
+    /// The host is drained and runs nothing. Pacemaker must be stopped before it is powered off, or the other hosts fence it.
     record Empty() implements HostState {}
 
-    /// It has left the cluster in an orderly way, or was fenced.
+    /// The host has left the cluster in an orderly way, or was fenced.
     record Off() implements HostState {}
 
-    /// It has disappeared without leaving the cluster, or was never seen.
+    /// The host has disappeared without leaving the cluster, or was never seen.
     record Lost() implements HostState {}
 }

@@ -11,11 +11,11 @@ import io.systole.scheduler.explain.Why;
 import java.util.List;
 import java.util.Optional;
 
-/// The scheduler's reasons in the words of a live cluster, which also knows of drains and of fencings that failed.
+/// Turns the scheduler's reasons into sentences for an operator. Unlike the scheduler, it knows of drains and of failed fencings.
 ///
 /// @param fencings the latest first
 public record OperatorReasonText(Element document, List<PastFencing> fencings) {
-    /// Leaves the scheduler's words as they are.
+    /// Leaves the scheduler's sentences unchanged.
     public static final OperatorReasonText NONE = of(Element.of("cib"));
 
     public static OperatorReasonText of(Element document) {
@@ -26,7 +26,7 @@ public record OperatorReasonText(Element document, List<PastFencing> fencings) {
         return new OperatorReasonText(cluster.document(), cluster.reports().fencings());
     }
 
-    /// What happens to a resource, as a sentence or two.
+    /// Describes what happens to a resource, in a sentence or two.
     public String what(Why why) {
         return failedFencing(why)
                 .map(host ->
@@ -35,7 +35,7 @@ public record OperatorReasonText(Element document, List<PastFencing> fencings) {
                 .orElseGet(why::what);
     }
 
-    /// A host for whose fencing the resource waits, if the last attempt has failed.
+    /// Returns a host for whose fencing the resource waits, if the last attempt has failed.
     public Optional<NodeName> failedFencing(Why why) {
         for (Cause cause : why.causes())
             if (cause.reason() instanceof Reason.WaitsForFencing(_, var host)
@@ -54,7 +54,7 @@ public record OperatorReasonText(Element document, List<PastFencing> fencings) {
         return lines(causes).stream().map(Cause.Line::sentence).toList();
     }
 
-    /// Why it happens, without notes, and without what it only waits for.
+    /// Returns the causes as sentences, without notes and without those that are only waits.
     public List<String> motives(Why why) {
         return sentences(
                 why.causes().stream()

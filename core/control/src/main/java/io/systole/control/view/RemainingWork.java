@@ -32,7 +32,7 @@ final class RemainingWork {
     private boolean hasQueuedMigration;
     private final Schedule last;
 
-    /// Empty if nothing counts as settled: while something is started, promoted or fenced, or the end is not in sight.
+    /// Returns empty if nothing counts as settled: while something is started, promoted or fenced, or the end is not in sight.
     static Optional<RemainingWork> of(Snapshot cluster) {
         return Optional.of(new RemainingWork(cluster)).filter(it -> !it.concernsAll);
     }
@@ -46,8 +46,8 @@ final class RemainingWork {
             if (concernsAll) break;
         }
         last = concernsAll ? forecast.first() : forecast.last();
-        // With nothing to do here, histories are being cleaned up. What is still pending was not
-        // simulated.
+        // If the simulation finds no work, histories are being cleaned up. Operations that are
+        // still pending were not simulated.
         concernsAll =
                 concernsAll
                         || last.graph().hasWork()
@@ -112,7 +112,7 @@ final class RemainingWork {
         return hasQueuedMigration;
     }
 
-    /// What the scheduler decides once the work is done.
+    /// Returns the scheduler's decision once the work is done.
     Schedule atRest() {
         return last;
     }

@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster's document at a moment, and the scheduler's answers about it. The document is read once, on first use.
+/// A cluster at one moment: its CIB, the time and the hosts' reports. It runs the scheduler on them, and derives simulated
+/// variants such as the loss of a host. The CIB is parsed once, on first use.
 public final class Snapshot {
 
     private final Element document;
@@ -41,7 +42,7 @@ public final class Snapshot {
     private @Nullable Observation observation;
     private @Nullable ActiveOnHost active;
 
-    /// @param choice takes the policy that the document names, and returns the one to use
+    /// @param choice takes the policy that the CIB names, and returns the one to use
     public Snapshot(
             Element document,
             Instant now,
@@ -53,12 +54,12 @@ public final class Snapshot {
         this.reports = reports;
     }
 
-    /// Of a document alone.
+    /// Creates a snapshot without host reports.
     public Snapshot(Element document, Instant now, Function<Optional<Policy>, Policy> choice) {
         this(document, now, choice, DaemonReports.NONE);
     }
 
-    /// Of a document that was saved, at its own time if it has one.
+    /// Returns the snapshot of a saved CIB, at its execution date if it has one.
     public static Snapshot ofSaved(Cib cib, Instant present, Policy policy) {
         var saved = new Snapshot(cib.root(), cib.executionDate().orElse(present), _ -> policy);
         saved.cib = cib;
@@ -94,17 +95,17 @@ public final class Snapshot {
         return cib;
     }
 
-    /// The same cluster with another document.
+    /// Returns a copy with another CIB.
     public Snapshot with(Element changed) {
         return new Snapshot(changed, now, choice, reports);
     }
 
-    /// The same cluster with newer reports.
+    /// Returns a copy with newer reports.
     public Snapshot with(DaemonReports newer) {
         return new Snapshot(document, now, choice, newer);
     }
 
-    /// Without those of hosts that are gone by this document.
+    /// Returns the quorum votes, without those of hosts that are no members according to the CIB.
     public Optional<Votes> votes() {
         var gone =
                 clusterNodes().stream()
@@ -113,7 +114,7 @@ public final class Snapshot {
         return reports.votes().map(votes -> votes.without(gone));
     }
 
-    /// The fencing after which a host is down, or the failed attempt that leaves it lost.
+    /// Returns the fencing after which a host is down, or the failed attempt that leaves it lost.
     public Optional<PastFencing> fencing(NodeName host) {
         if (CibValues.isOnline(document, host)) return Optional.empty();
         boolean isDown = CibValues.hasLeft(document, host);
@@ -129,12 +130,12 @@ public final class Snapshot {
                 .filter(it -> it.worked() == isDown);
     }
 
-    /// After the transitions that are due, of which one may make way for the next.
+    /// Returns the simulated state after all due transitions, of which one may enable the next.
     public Snapshot atRest() {
         return at(new TransitionForecast(schedule()).last());
     }
 
-    /// The cluster from which a later plan starts.
+    /// Returns the state from which a later plan starts.
     Snapshot at(Schedule plan) {
         return plan.input().cib() == cib() ? this : with(plan.input().cib().root());
     }
@@ -144,7 +145,7 @@ public final class Snapshot {
         return QuorumLoss.named(observe().option("no-quorum-policy").orElse(""));
     }
 
-    /// The state as the scheduler sees it.
+    /// Returns the state as the scheduler sees it.
     public synchronized Observation observe() {
         if (observation == null) observation = Scheduler.observe(cib(), now, policy());
         return observation;
@@ -156,17 +157,17 @@ public final class Snapshot {
         return active;
     }
 
-    /// The hosts that have a vote.
+    /// Returns the hosts that have a vote.
     public List<NodeName> clusterNodes() {
         return List.copyOf(CibValues.clusterNodes(document).keySet());
     }
 
-    /// With remote nodes.
+    /// Returns all hosts, including remote nodes.
     public List<NodeName> hosts() {
         return List.copyOf(CibValues.hosts(document).keySet());
     }
 
-    /// The names of all resources.
+    /// Returns the names of all resources.
     public List<String> resources() {
         return observe().resources();
     }
@@ -184,13 +185,13 @@ public final class Snapshot {
         return Scheduler.scheduleLive(cib(), now, policy());
     }
 
-    /// What would be decided if the host were lost.
+    /// Returns the scheduler's decision for a simulated loss of the host.
     public Schedule scheduleWithout(NodeName host) {
         return Simulation.schedule(
                 cib(), List.of(new Modification.NodeFail(host.value())), policy(), now);
     }
 
-    /// As if these hosts were lost.
+    /// Returns a copy in which these hosts are lost.
     public Snapshot withLost(List<NodeName> hosts) {
         var losses =
                 hosts.stream()
@@ -199,13 +200,13 @@ public final class Snapshot {
         return with(Simulation.modified(cib(), losses, now).root());
     }
 
-    /// As if this host had joined the cluster.
+    /// Returns a copy in which this host has joined the cluster.
     public Snapshot withJoined(NodeName host) {
         List<Modification> join = List.of(new Modification.NodeUp(host.value()));
         return with(Simulation.modified(cib(), join, now).root());
     }
 
-    /// After the transition that is due, as if it were carried out now.
+    /// Returns the simulated state after the next transition.
     public Snapshot afterTransition() {
         return with(Simulation.after(schedule()).root());
     }

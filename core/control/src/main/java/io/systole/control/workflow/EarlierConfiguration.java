@@ -13,8 +13,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Brings back an earlier configuration. What operators have under way is no configuration, and stays as it is: drains and
-/// maintenance runs of the present continue, and those of the past don't begin again. The same holds for failed checks.
+/// Restores an earlier configuration, for `systole config rollback`. Requests under way don't count as configuration: present
+/// drains and maintenance runs continue, and past ones don't begin again. The same holds for failed service checks.
 public final class EarlierConfiguration {
     private static final List<String> UNDER_WAY =
             List.of("standby", "systole-drain", "systole-reason", "systole-run");
@@ -35,7 +35,7 @@ public final class EarlierConfiguration {
             changed = FailedCheckNotes.without(changed, old.resource());
         for (FailedCheck now : FailedCheckNotes.noted(present))
             changed = FailedCheckNotes.with(changed, now);
-        // The files of the definitions are not restored, so the notes about them stay true.
+        // The definition files are not restored, so the notes about them stay true.
         var noted = new LinkedHashSet<>(DefinitionNotes.all(changed).keySet());
         noted.addAll(DefinitionNotes.all(present).keySet());
         noted.retainAll(ResourceSettings.ids(present));

@@ -13,12 +13,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// The notes about unhealthy VMs in the configuration. The packaged script writes them. What only a history shows is noted here.
+/// Reads and writes the meta-attributes that mark VMs whose service check has failed. The script `check-guest` writes most of
+/// them; this class adds the failures that only an operation history shows.
 public final class FailedCheckNotes {
 
     private FailedCheckNotes() {}
 
-    /// Also those of VMs that have stopped since.
+    /// Returns all noted failures, including those of VMs that have stopped since.
     public static List<FailedCheck> noted(Element document) {
         return ResourceSettings.all(document)
                 .flatMap(resource ->
@@ -38,7 +39,7 @@ public final class FailedCheckNotes {
                 document, failure.resource(), FailedCheck.ATTRIBUTE, failure.format());
     }
 
-    /// Without the notes about any part of the resource.
+    /// Removes the notes about all parts of the resource.
     public static Element without(Element document, String resource) {
         Element changed = document;
         for (String part : ResourceSettings.primitives(document, resource))
@@ -46,7 +47,7 @@ public final class FailedCheckNotes {
         return changed;
     }
 
-    /// Whether a note may be missing or outdated. It does not ask the scheduler.
+    /// Whether a note may be missing or outdated. It does not run the scheduler.
     public static boolean exist(Element document) {
         var histories = OperationHistories.of(document);
         return !noted(document).isEmpty()
@@ -56,7 +57,7 @@ public final class FailedCheckNotes {
                         .anyMatch(it -> it.hasFailed() && ArrivalMonitor.isResult(it));
     }
 
-    /// The document with the notes that the histories call for, if it has others.
+    /// Returns the CIB with the notes that the histories call for, or empty if they are up to date.
     public static Optional<Element> due(Snapshot cluster) {
         Element changed = cluster.document();
         for (var note : cluster.observe().staleNotes().entrySet())
@@ -67,7 +68,7 @@ public final class FailedCheckNotes {
         return Optional.of(changed).filter(it -> !CibValues.isSame(it, cluster.document()));
     }
 
-    /// Whether a VM that has a check is moving, or has yet to be checked where it has arrived.
+    /// Whether a VM with a service check is moving, or has yet to be checked where it has arrived.
     public static boolean isAnyAwaited(ClusterView view, Collection<String> vms) {
         var observed = view.snapshot().observe();
         return !view.isSettled()

@@ -18,11 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What `--force` notes on a host: the VMs that may leave it for a host that has reported a defect. The note ends with their requests.
+/// Records `--force` in a node attribute, which lists the VMs that may leave that host for one that has reported a defect. The
+/// attribute is removed when their requests end.
 public final class ForcedMigrations {
     private ForcedMigrations() {}
 
-    /// The defects that keep these VMs from the hosts, or from any host in service if none is named.
+    /// Returns the defects that keep these VMs from the targets, or from any host in service if none is named.
     public static List<MigrationProblem> obstacles(
             Snapshot cluster, Collection<String> vms, List<NodeName> targets) {
         var problems = new ArrayList<MigrationProblem>();
@@ -38,7 +39,7 @@ public final class ForcedMigrations {
         return problems;
     }
 
-    /// The defects of other hosts because of which VMs may stay on these.
+    /// Returns the defects of other hosts that may keep VMs on the drained `hosts`.
     public static List<MigrationProblem> ofDrain(
             Snapshot draining, List<HeldResource> stays, List<NodeName> hosts) {
         var held =
@@ -49,7 +50,7 @@ public final class ForcedMigrations {
         return obstacles(draining, held, List.of());
     }
 
-    /// The document in which these problems no longer count.
+    /// Returns the CIB in which these problems are overridden.
     public static Element overriding(Snapshot cluster, List<MigrationProblem> problems) {
         return noted(
                 cluster,
@@ -73,13 +74,13 @@ public final class ForcedMigrations {
                 .anyMatch(it -> !on(document, it).isEmpty());
     }
 
-    /// The document without the notes of requests that have ended, if there are any.
+    /// Returns the CIB without the attributes of requests that have ended, if there are any.
     static Optional<Element> due(ClusterView view) {
         return Optional.of(withoutEnded(view, view.document()))
                 .filter(it -> it != view.document() && view.allowsChange());
     }
 
-    /// @param changed the view's document, perhaps without a request
+    /// @param changed the view's CIB, from which a request may have been removed
     static Element withoutEnded(ClusterView view, Element changed) {
         Element document = changed;
         for (NodeName host : view.snapshot().clusterNodes()) {

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// After a drain only that is brought back which can come without an interruption.
+/// Limits the return of resources after a drain to those that can move back without an interruption.
 public final class LiveReturn {
     private LiveReturn() {}
 
-    /// The changed document without those of its new temporary rules that would interrupt something.
+    /// Returns the changed CIB without those of its new temporary rules that would interrupt something.
     public static Element only(Snapshot before, Element changed) {
         var called = new ArrayList<>(TemporaryRule.resources(changed));
         called.removeIf(resource ->
@@ -41,7 +41,7 @@ public final class LiveReturn {
         return document;
     }
 
-    /// The primitives at which the interruptions of the plan begin.
+    /// Returns the primitives that are the root causes of the planned outages.
     private static Set<String> interrupting(Snapshot cluster) {
         return cluster.schedule().impact().planned().stream()
                 .map(outage -> outage.root().resource())

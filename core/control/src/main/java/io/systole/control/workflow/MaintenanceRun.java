@@ -24,16 +24,17 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Maintenance of several hosts, one after the other: each is emptied, worked on and refilled. An attribute of
-/// each host records the progress, so that any process can continue the run.
+/// The state machine of a maintenance run, in which one host after the other is drained, worked on and refilled. A node attribute
+/// ([RunHostState]) records each host's progress, so that any process can continue the run. Methods that change the run return
+/// the changed CIB.
 public final class MaintenanceRun {
-    /// The word with the boot id of a host that is to reboot.
+    /// The key for the present boot id of a host that is to reboot.
     private static final String BOOT = "boot";
 
-    /// When the reboot began, in seconds since the epoch.
+    /// The key for the start of the reboot, in seconds since the epoch.
     private static final String SINCE = "since";
 
-    /// The interruptions for which the run has paused before this host.
+    /// The key for the interruptions because of which the run has paused before this host.
     private static final String UNACCEPTED = "unaccepted";
 
     /// The progress of the run with one host.
@@ -62,7 +63,7 @@ public final class MaintenanceRun {
         }
     }
 
-    /// What the state of a host does not show. It stands behind it: `1:working failed ran=web`.
+    /// A flag that follows the state in a host's attribute: `1:working failed ran=web`.
     public enum Remark {
         /// The work on the host has failed.
         FAILED,
@@ -79,7 +80,7 @@ public final class MaintenanceRun {
 
     private MaintenanceRun() {}
 
-    /// With `INTERRUPTED` for an empty host whose command is gone.
+    /// Returns the host's remarks. They include `INTERRUPTED` if the host awaits its work and the run's command has exited.
     public static List<Remark> remarks(Snapshot cluster, NodeName host) {
         Element document = cluster.document();
         boolean isLeftAlone = awaitsWork(document, host) && isInterrupted(cluster);
@@ -98,7 +99,7 @@ public final class MaintenanceRun {
                 : document;
     }
 
-    /// Whether the command of the run is gone, and the run can't end without one.
+    /// Whether the command that drives the run has exited, and the run can't end without one.
     public static boolean isInterrupted(Snapshot cluster) {
         Element document = cluster.document();
         if (cluster.reports().runCommand() != RunCommandState.GONE
@@ -114,7 +115,7 @@ public final class MaintenanceRun {
         return of(document).get(host) == State.WORKING && formerBoot(document, host).isEmpty();
     }
 
-    /// The host is refilled by itself once it is back with another boot id than this one.
+    /// Makes the run wait for a reboot. The host is refilled automatically once it is back with another boot id than this one.
     public static Element awaitingBoot(
             Element document, NodeName host, String presentBoot, Instant now) {
         if (of(document).get(host) != State.WORKING) return document;
@@ -124,7 +125,7 @@ public final class MaintenanceRun {
                 it -> it.with(BOOT, presentBoot).with(SINCE, Long.toString(now.getEpochSecond())));
     }
 
-    /// The boot id that the host must lose, unless its work has failed.
+    /// Returns the boot id from before the awaited reboot, or empty if the work has failed.
     public static Optional<String> formerBoot(Element document, NodeName host) {
         return has(document, host, Remark.FAILED) ? Optional.empty() : value(document, host, BOOT);
     }
@@ -136,7 +137,7 @@ public final class MaintenanceRun {
                 .map(it -> Instant.ofEpochSecond(Long.parseLong(it)));
     }
 
-    /// What the drain of the host would interrupt without consent, if the run has paused for that.
+    /// Returns the resources that the host's drain would interrupt without consent, if the run has paused for that.
     public static List<String> unaccepted(Element document, NodeName host) {
         return RunHostState.of(document, host).flatMap(it -> it.list(UNACCEPTED)).orElse(List.of());
     }
@@ -151,14 +152,14 @@ public final class MaintenanceRun {
                         .isPresent();
     }
 
-    /// The work on the host begins once more.
+    /// Marks the work on the host as beginning again.
     public static Element working(Element document, NodeName host) {
         return of(document).get(host) == State.WORKING
                 ? with(document, host, State.WORKING)
                 : document;
     }
 
-    /// The hosts of the current or last run, in its order.
+    /// Returns the states of the hosts of the current or last run, in its order.
     public static SequencedMap<NodeName, State> of(Element document) {
         var states = new LinkedHashMap<NodeName, State>();
         CibValues.hosts(document).keySet().stream()
@@ -170,7 +171,7 @@ public final class MaintenanceRun {
         return states;
     }
 
-    /// The hosts whose turn is not over.
+    /// Returns the hosts whose turn is not over.
     public static List<NodeName> remaining(Element document) {
         return of(document).entrySet().stream()
                 .filter(host -> !host.getValue().isOver())
@@ -203,7 +204,7 @@ public final class MaintenanceRun {
         return changed;
     }
 
-    /// The end of the run leaves the resource where it is then.
+    /// Excludes the resource from being moved back at the end of the run.
     public static Element withoutReturn(Element document, String resource) {
         Element changed = document;
         for (NodeName host : CibValues.hosts(document).keySet()) {
@@ -229,14 +230,14 @@ public final class MaintenanceRun {
         return changed;
     }
 
-    /// Whether there are hosts to come, or something that is wanted back after the last one.
+    /// Whether hosts remain, or resources are still to be moved back after the last one.
     static boolean isOpen(Element document) {
         return !of(document).values().stream().allMatch(State::isOver)
                 || CibValues.hosts(document).keySet().stream()
                         .anyMatch(host -> !ran(document, host).isEmpty());
     }
 
-    /// The host that is being emptied, worked on or refilled.
+    /// Returns the host that is being drained, worked on or refilled.
     public static Optional<NodeName> current(Element document) {
         return of(document).entrySet().stream()
                 .filter(host -> host.getValue().isUnderWay())
@@ -244,7 +245,7 @@ public final class MaintenanceRun {
                 .findFirst();
     }
 
-    /// The run continues with no further host until it is resumed.
+    /// Pauses the run: it begins no further host until it is resumed.
     public static Element paused(Element document) {
         return replacing(document, State.WAITING, State.PAUSED);
     }
@@ -285,7 +286,7 @@ public final class MaintenanceRun {
                 : worked(document, host, cluster.now());
     }
 
-    /// The next step of the run, if it is due.
+    /// Returns the CIB with the next step of the run, if that is due.
     static Optional<Element> due(ClusterView view) {
         Element document = view.document();
         List<String> unhealthy =
@@ -337,7 +338,7 @@ public final class MaintenanceRun {
         Element document = view.document();
         Element changed = document;
         for (NodeName host : CibValues.hosts(document).keySet()) {
-            // A host that was left out still has the reason for the run.
+            // A skipped host still has the operator's reason for the run.
             if (of(document).containsKey(host) && !Drain.isOn(document, host))
                 changed = Drain.withoutReason(changed, host);
             List<String> ran = ran(document, host);

@@ -12,13 +12,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What remains to be changed after an operator's request has been carried out: temporary rules and notes are
-/// removed, and a maintenance run continues with its next step. To be called after each change of the document,
-/// until nothing is due.
+/// Computes the next change of the CIB that continues the operators' requests: it removes temporary rules and notes, and advances
+/// restarts and maintenance runs. Call it after each change of the CIB, until nothing is due.
 public final class PendingChanges {
     private PendingChanges() {}
 
-    /// Whether any operator request is still unfinished. To be asked first: it does not ask the scheduler.
+    /// Whether any operator request is unfinished. Call it before [#due]: it does not run the scheduler.
     public static boolean isAwaited(Element document) {
         return !TemporaryRule.resources(document).isEmpty()
                 || !Restart.resources(document).isEmpty()
@@ -31,7 +30,7 @@ public final class PendingChanges {
                         .anyMatch(host -> Drain.isReturning(document, host));
     }
 
-    /// The changed document, if something is due.
+    /// Returns the changed CIB, if a change is due.
     public static Optional<Element> due(ClusterView view) {
         return FailedCheckNotes.due(view.snapshot())
                 .or(() -> Restart.due(view))
@@ -43,18 +42,18 @@ public final class PendingChanges {
                 .or(() -> EditedDefinitions.due(view.document()).filter(_ -> view.allowsChange()));
     }
 
-    /// Removes a rule that has moved its resource, has failed to, can't, or has expired.
+    /// Removes a temporary rule that has expired, or whose move has succeeded, has failed or is impossible.
     private static Optional<Element> fulfilledRule(ClusterView view) {
         Element document = view.document();
         for (String resource : TemporaryRule.resources(document)) {
             NodeName target = TemporaryRule.target(document, resource).orElseThrow();
-            // At once, before the backoff ends. The failure has ended the transition anyway.
+            // Remove it before the backoff ends. The failure has ended the transition anyway.
             if (hasFailed(view, resource, target))
                 return Optional.of(TemporaryRule.removed(document, resource));
             boolean isThere =
                     Drain.movableOn(document, target).contains(resource)
                             && view.doubts(resource).isEmpty();
-            // A host that is being refilled gets no change before all have arrived.
+            // The rules for a host that is being refilled stay until all VMs have arrived.
             if ((isThere
                             || isUnfit(view, resource, target)
                             || TemporaryRule.isExpired(document, resource, view.now()))
@@ -71,7 +70,7 @@ public final class PendingChanges {
         return !ForcedMigrations.obstacles(view.snapshot(), parts, List.of(target)).isEmpty();
     }
 
-    /// A `migrate` has one attempt. The way back after a drain has `migration-attempts`.
+    /// A `migrate` has one attempt. The return after a drain has `migration-attempts`.
     private static boolean hasFailed(ClusterView view, String resource, NodeName target) {
         Instant since = TemporaryRule.since(view.document(), resource).orElse(Instant.MAX);
         boolean isRetried = Drain.isReturning(view.document(), target);

@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Stops a resource, and starts it again when it is down.
+/// Restarts a resource by two changes of the CIB: one stops it, and one lets it start when it is down.
 ///
-/// The resource gets `target-role=Stopped` under a rule with an end. [PendingChanges] removes it when the resource is down. If nothing
-/// does that, Pacemaker starts the resource by itself when the rule has ended.
+/// The resource gets `target-role=Stopped` under a rule that expires. [PendingChanges] removes it when the resource is down. If
+/// no process does that, Pacemaker starts the resource when the rule expires.
 public final class Restart {
     static final String PREFIX = "systole-restart-";
 
-    /// A stop that has begun by then is finished, and followed by the start.
+    /// The lifetime of the rule. A stop that has begun by then is finished, and followed by the start.
     static final Duration LIFETIME = Duration.ofMinutes(10);
 
     private Restart() {}
@@ -76,7 +76,7 @@ public final class Restart {
                 .findFirst();
     }
 
-    /// The resources that are to be stopped and started again.
+    /// Returns the resources that are to be stopped and started again.
     static List<String> resources(Element document) {
         return ResourceSettings.all(document)
                 .filter(resource -> block(resource).isPresent())
@@ -84,7 +84,7 @@ public final class Restart {
                 .toList();
     }
 
-    /// Lets a resource start that is down, or can't be stopped.
+    /// Returns the CIB that ends the restart of a resource that is down or can't be stopped, if there is one.
     public static Optional<Element> due(ClusterView view) {
         Element document = view.document();
         // Before this host has joined, every resource seems stopped.

@@ -15,16 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Lets what a [Restart] stops start again where it ran: a stopped resource has no stickiness.
+/// Makes the resources that a [Restart] stops start again where they ran, because a stopped resource has no stickiness.
 ///
-/// Each of them gets a location rule with an end. [PendingChanges] removes the rules when all have started, there or elsewhere.
+/// Each of them gets a location rule that expires. [PendingChanges] removes the rules when all have started, there or elsewhere.
 public final class RestartInPlace {
     private static final String INFIX = "-keeps-";
 
     /// Above the usual preferences, and below a move or a pin.
     private static final String SCORE = "50000";
 
-    /// If nothing follows the restart up, the starts begin only after its own lifetime.
+    /// Outlasts the restart's rule: if no process removes that one, the starts begin only when it expires.
     private static final Duration LIFETIME = Restart.LIFETIME.multipliedBy(3);
 
     private RestartInPlace() {}
@@ -53,7 +53,7 @@ public final class RestartInPlace {
         return changed;
     }
 
-    /// Whether the rules of this restart are still needed, or can be removed now. Not while that must wait for other work.
+    /// Whether the rules of this restart are still needed, or can be removed now. False while their removal waits for other work.
     public static boolean isUnderWay(ClusterView view, String resource) {
         return !rules(view.document(), resource::equals).isEmpty()
                 && (view.allowsChange() || !isOver(view, resource));
@@ -98,7 +98,7 @@ public final class RestartInPlace {
                 .toList();
     }
 
-    /// The resource for whose restart the constraint was made.
+    /// Returns the resource for whose restart the constraint was made.
     private static Optional<String> restarted(Element constraint) {
         if (!constraint.id().startsWith(Restart.PREFIX)) return Optional.empty();
         String rest = constraint.id().substring(Restart.PREFIX.length());

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a host's attribute says of a maintenance run: `2:working failed boot=4f9c ran=web,db`. Earlier versions ignore the words
-/// that they don't know, and drop them at the host's next step.
+/// The node attribute with a host's progress in a maintenance run: `2:working failed boot=4f9c ran=web,db`. Earlier versions
+/// ignore the words that they don't know, and drop them at the host's next step.
 ///
 /// @param position in the run; 0 for a host outside of it
 /// @param words    each `NAME` or `NAME=VALUE`
@@ -43,7 +43,7 @@ record RunHostState(int position, State state, List<String> words, List<String> 
                 document, host, ATTRIBUTE, position + ":" + state + text + Drain.ranText(ran));
     }
 
-    /// Empty text for a word without a value.
+    /// Returns the value of a word, which is the empty string if the word has none.
     Optional<String> value(String name) {
         return words.stream()
                 .filter(it -> name(it).equals(name))

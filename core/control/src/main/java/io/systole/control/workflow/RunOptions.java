@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What the operator has asked of a maintenance run, and has accepted. It is noted for each host until its turn is over.
+/// The options of a maintenance run, and the operator's consent. They are stored in each host's [RunHostState] until its turn is
+/// over.
 ///
 /// @param reboots    a host is done only after a new boot
 /// @param hasWork    `--work` was given. The command itself is not kept
-/// @param hasCommand a command follows the run, and holds the lease of `RunCommandState`
+/// @param hasCommand a command drives the run, and holds the lease of `RunCommandState`
 public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
-    /// With the boot id that does not count.
+    /// Its value is the boot id from before the reboot.
     private static final String REBOOT = "reboot";
 
     private static final String WORK = "work";
@@ -28,7 +29,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
 
     private static final String FORCED = "forced";
 
-    /// The unhealthy VMs for which the run has paused, and those with which it was resumed.
+    /// The keys for the unhealthy VMs that have paused the run, and for those with which it was resumed.
     private static final String UNHEALTHY = "unhealthy";
 
     private static final String TOLERATED = "tolerated";
@@ -43,24 +44,24 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
     private static boolean has(Element document, String word) {
         return MaintenanceRun.remaining(document).stream()
                 .flatMap(host -> RunHostState.of(document, host).stream())
-                .anyMatch(note -> note.value(word).isPresent());
+                .anyMatch(state -> state.value(word).isPresent());
     }
 
-    /// Adds these terms to those that the run has.
-    public Element in(Element document, HostPrechecks checks) {
+    /// Adds these options to those of the run in the CIB.
+    public Element in(Element document, HostPrechecks prechecks) {
         Element changed = document;
         for (NodeName host : MaintenanceRun.remaining(document)) {
-            RunHostState note = RunHostState.of(document, host).orElseThrow();
-            if (reboots && note.value(REBOOT).isEmpty())
-                note = note.with(REBOOT, checks.boot(host).orElse(""));
-            if (hasWork) note = note.with(WORK, "");
-            if (hasCommand) note = note.with(COMMAND, "");
-            changed = note.in(changed, host);
+            RunHostState state = RunHostState.of(document, host).orElseThrow();
+            if (reboots && state.value(REBOOT).isEmpty())
+                state = state.with(REBOOT, prechecks.boot(host).orElse(""));
+            if (hasWork) state = state.with(WORK, "");
+            if (hasCommand) state = state.with(COMMAND, "");
+            changed = state.in(changed, host);
         }
         return changed;
     }
 
-    /// The command that continues the run.
+    /// Returns the command that resumes the run.
     public String resumption() {
         return "systole maintenance resume"
                 + (reboots ? " --reboot" : "")
@@ -69,11 +70,11 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
 
     // ---- Reboots.
 
-    /// A boot before the host was empty does not count.
-    static RunHostState emptied(RunHostState note, Optional<String> boot) {
-        return note.value(REBOOT).isPresent() && boot.isPresent()
-                ? note.with(REBOOT, boot.get())
-                : note;
+    /// Updates the boot id when the host has become empty: an earlier reboot does not count.
+    static RunHostState emptied(RunHostState state, Optional<String> boot) {
+        return state.value(REBOOT).isPresent() && boot.isPresent()
+                ? state.with(REBOOT, boot.get())
+                : state;
     }
 
     /// Whether the run asks for a reboot of the host, and none has been seen.
@@ -86,7 +87,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
 
     // ---- Unhealthy VMs.
 
-    /// The VMs for which the run has paused.
+    /// Returns the unhealthy VMs that have paused the run.
     public static List<String> pausedFor(Element document) {
         return list(document, UNHEALTHY);
     }
@@ -100,7 +101,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
                 .toList();
     }
 
-    /// The unhealthy VMs that the operator has not seen in this run.
+    /// Returns the unhealthy VMs that the operator has not seen in this run.
     static List<String> newlyUnhealthy(Snapshot cluster) {
         List<String> known =
                 Stream.of(UNHEALTHY, TOLERATED)
@@ -116,7 +117,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
         return adding(document, UNHEALTHY, vms);
     }
 
-    /// The run continues although these VMs are unhealthy.
+    /// Lets the run continue although the VMs that have paused it are unhealthy.
     static Element tolerating(Element document) {
         Element changed = adding(document, TOLERATED, pausedFor(document));
         for (NodeName host : MaintenanceRun.remaining(document))
@@ -139,7 +140,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
 
     // ---- Consent.
 
-    /// Whether its drains may send VMs to hosts that have reported a defect.
+    /// Whether the run's drains may send VMs to hosts that have reported a defect.
     public static boolean isForced(Element document) {
         return has(document, FORCED);
     }
@@ -151,7 +152,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
         return changed;
     }
 
-    /// What the operator has accepted for the turn of this host.
+    /// Returns the interruptions and overridden pins that the operator has accepted for this host's turn.
     public static List<String> accepted(Element document, NodeName host) {
         return RunHostState.of(document, host).flatMap(it -> it.list(ACCEPTED)).orElse(List.of());
     }
@@ -162,7 +163,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
                 document, host, it -> it.with(ACCEPTED, String.join(",", all.toList())));
     }
 
-    /// What the drain of the host would interrupt without consent.
+    /// Returns the resources that the host's drain would interrupt without consent.
     static List<String> unaccepted(Snapshot cluster, NodeName host, Element drained) {
         var accepted = RunHostState.of(cluster.document(), host).flatMap(it -> it.list(ACCEPTED));
         if (accepted.isEmpty()) return List.of();

@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What it means that the service in a VM is up. The agents run the packaged script, which reads it from the VM's meta-attributes.
+/// The configuration of a VM's service check (`systole check`), which tests whether the service in the guest is up. The resource
+/// agents run the script `check-guest`, which reads it from the VM's meta-attributes.
 ///
 /// @param timeout for how long the service is awaited after a start
 public record ServiceCheck(String spec, Duration timeout) {
@@ -34,10 +35,10 @@ public record ServiceCheck(String spec, Duration timeout) {
     private static final String TIMEOUT = "service-check-timeout";
     private static final String PARAMETER = "monitor_scripts";
 
-    /// The digest of the VM's parameters, if the script was the only change of them since its start.
+    /// Holds the digest of the VM's parameters, if adding the script was their only change since its start.
     private static final String DIGEST = "service-check-digest";
 
-    /// What the timeout of the start must have beyond the wait: for the hypervisor, and the script's reserve.
+    /// The margin of the start timeout beyond the wait for the service: for the hypervisor, and the script's reserve.
     private static final Duration START_RESERVE = Duration.ofSeconds(90);
 
     private static final String HOST = "(?:\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])";
@@ -47,7 +48,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                     "tcp://%1$s:(\\d{1,5})|https?://%1$s(?::(\\d{1,5}))?(?:[/?]%2$s)?|agent(?::/%2$s[\\w])?"
                             .formatted(HOST, PATH));
 
-    /// Why the text is no check.
+    /// Returns an error message if the text is no valid check.
     public static Optional<String> mistake(String spec) {
         if (spec.matches("https?://[^/]*@.*"))
             return Optional.of(
@@ -63,7 +64,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                 .map("There is no port %d. Give one from 1 to 65535."::formatted);
     }
 
-    /// Why the time is no timeout of a check.
+    /// Returns an error message if the timeout is out of range.
     public static Optional<String> mistake(Duration timeout) {
         return timeout.toSeconds() < 1 || timeout.compareTo(Duration.ofHours(1)) > 0
                 ? Optional.of(
@@ -81,7 +82,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                 .map(it -> new ServiceCheck(it, timeout));
     }
 
-    /// The VM with this check. What another one has found no longer counts.
+    /// Returns the CIB in which the VM has this check. A failure of a different check is discarded.
     public Element in(Snapshot cluster, String vm) {
         Element changed = cluster.document();
         if (of(changed, vm).filter(it -> it.spec.equals(spec)).isEmpty())
@@ -153,7 +154,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                                                                 : it.with("timeout", timeout))));
     }
 
-    /// The script stays for a `migration-check`.
+    /// Returns the CIB without the VM's check. The script stays if a `migration-check` needs it.
     public static Element removed(Snapshot cluster, String vm) {
         Element changed = FailedCheckNotes.without(cluster.document(), vm);
         for (String name : List.of(ServiceHealth.CHECK, TIMEOUT, DIGEST))
@@ -184,13 +185,13 @@ public record ServiceCheck(String spec, Duration timeout) {
                 .toList();
     }
 
-    /// The scripts that the agent runs with these parameters.
+    /// Returns the scripts that the agent runs with these parameters.
     public static List<String> scripts(Map<String, String> parameters) {
         String all = parameters.getOrDefault(PARAMETER, "").strip();
         return all.isEmpty() ? List.of() : List.of(all.split("\\s+"));
     }
 
-    /// Why the check would not work for the VM as it is configured.
+    /// Returns why the check would not work for the VM as it is configured.
     public Optional<String> obstacle(Snapshot cluster, String vm) {
         var observed = cluster.observe();
         String agent = observed.agent(vm).map(AgentName::type).orElse("");
@@ -214,7 +215,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                                 .formatted(vm));
     }
 
-    /// Reads what the script prints for `now`. That of an earlier version prints nothing.
+    /// Parses the output of the script's `now` command. The script of an earlier version prints nothing.
     public static Reported<Optional<FailedCheck>> result(
             String vm, NodeName host, Instant now, String text) {
         String[] lines = (text + "\n").split("\n", 2);
@@ -238,7 +239,7 @@ public record ServiceCheck(String spec, Duration timeout) {
         };
     }
 
-    /// The hosts that are online and may lack the script.
+    /// Returns the hosts that are online and may lack the script.
     public static List<NodeName> hostsInDoubt(Snapshot cluster) {
         return cluster.clusterNodes().stream()
                 .filter(it ->

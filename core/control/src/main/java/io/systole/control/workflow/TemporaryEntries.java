@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What Systole notes in the configuration to carry out a request, and takes out again. It would bury what people have changed.
+/// Compares configurations without the temporary rules and attributes that Systole writes to carry out requests. In the history
+/// they would bury the changes that people have made.
 public final class TemporaryEntries {
     private TemporaryEntries() {}
 
-    /// What else differs between two configurations. The reason for a request is reported when it is given, but not when it goes.
+    /// Returns the other differences. The reason for a request is reported when it is added, but not when it is removed.
     public static List<String> otherChanges(Element before, Element after, Disclosure disclosure) {
         if (CibValues.isSame(before, after)) return List.of();
         Set<String> reasons =

@@ -13,38 +13,38 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// All paths of the API.
+/// Assembles the list of all [Route]s of the HTTP API.
 public final class Api {
     private Api() {}
 
     /// @param host     the one that answers, if it is one of the cluster
-    /// @param operated the cluster for one request of a user
+    /// @param operated gives the cluster for one request of a user
     public static List<Route> routes(
             Cluster cluster,
             ClusterFeed feed,
             PastCibs past,
-            QueryExecutor questions,
+            QueryExecutor executor,
             Users users,
             Supplier<Optional<NodeName>> host,
             Function<User, OperatedCluster> operated) {
-        var changes = new RequestSubmitter(operated, feed, questions);
-        var former = new PastConfigurationRoutes(feed, past, questions, changes);
+        var submitter = new RequestSubmitter(operated, feed, executor);
+        var pastRoutes = new PastConfigurationRoutes(feed, past, executor, submitter);
         var routes = new ArrayList<Route>();
         routes.addAll(StateRoutes.of(feed));
         routes.addAll(SessionRoutes.of(users, host));
-        routes.addAll(new QueryRoutes(cluster, feed, questions, former::restoring).routes());
-        routes.add(OutputRoutes.of(feed, operated, questions));
-        routes.addAll(new DrainRoutes(feed, changes).routes());
-        routes.addAll(BalanceRoutes.of(feed, changes, questions));
-        routes.addAll(new MaintenanceRoutes(feed, changes, operated).routes());
-        routes.addAll(new ResourceRoutes(cluster, feed, changes, questions).routes());
-        routes.addAll(new ServiceCheckRoutes(feed, changes).routes());
-        routes.addAll(new DependencyRoutes(feed, changes).routes());
+        routes.addAll(new QueryRoutes(cluster, feed, executor, pastRoutes::restoring).routes());
+        routes.add(OutputRoutes.of(feed, operated, executor));
+        routes.addAll(new DrainRoutes(feed, submitter).routes());
+        routes.addAll(BalanceRoutes.of(feed, submitter, executor));
+        routes.addAll(new MaintenanceRoutes(feed, submitter, operated).routes());
+        routes.addAll(new ResourceRoutes(cluster, feed, submitter, executor).routes());
+        routes.addAll(new ServiceCheckRoutes(feed, submitter).routes());
+        routes.addAll(new DependencyRoutes(feed, submitter).routes());
         routes.addAll(new FencingRoutes(cluster, feed).routes());
-        routes.addAll(new HistoryRoutes(feed, past, questions).routes());
+        routes.addAll(new HistoryRoutes(feed, past, executor).routes());
 
-        routes.addAll(new ConfigurationRoutes(cluster, feed, questions, former::document).routes());
-        routes.addAll(former.routes());
+        routes.addAll(new ConfigurationRoutes(cluster, feed, executor, pastRoutes::document).routes());
+        routes.addAll(pastRoutes.routes());
         routes.add(
                 Route.getText(
                         "/metrics",
@@ -53,7 +53,7 @@ public final class Api {
                         _ ->
                                 new Text(
                                         "text/plain; version=0.0.4; charset=utf-8",
-                                        Metrics.of(feed, questions),
+                                        Metrics.of(feed, executor),
                                         Map.of())));
         routes.add(
                 Route.getText(
@@ -61,7 +61,7 @@ public final class Api {
                         "text/plain",
                         "Whether this server can answer",
                         _ -> new Text("text/plain", "ok\n", Map.of())));
-        // Written when it is asked for, so that it contains itself.
+        // Generated on request, so that the description includes this route.
         routes.add(
                 Route.getText(
                         "/v1/openapi.json",

@@ -3,42 +3,45 @@ package io.systole.http.api;
 import io.systole.control.secret.Disclosure;
 import java.util.Optional;
 
-/// A request that has come in.
+/// An HTTP request as the handler of a [Route] sees it, independent of the server library.
 public interface ApiRequest {
-    /// Empty if nobody is signed in.
+    /// Returns the user, or empty if nobody is signed in.
     Optional<User> caller();
 
+    /// Returns the user, or throws a [Refusal] if nobody is signed in.
     default User user() {
         return caller().orElseThrow(Refusal::notSignedIn);
     }
 
-    /// Where it comes from, to recognise those that try too much.
+    /// Returns the client's address, for rate limiting.
     String address();
 
-    /// A part of the path that differs from call to call.
+    /// Returns a path parameter, such as `id` in `/v1/resources/{id}`.
     String part(String name);
 
+    /// Returns a query parameter.
     Optional<String> query(String name);
 
-    /// Whether the query says `true`.
+    /// Whether the query parameter is `true`.
     default boolean isSet(String name) {
         return query(name).filter("true"::equals).isPresent();
     }
 
-    /// Why the user wants the change, to be kept with it.
+    /// Returns the user's reason for the change, which is stored with it.
     default Optional<String> reason() {
         return query(Route.REASON).filter(reason -> !reason.isBlank());
     }
 
-    /// Whoever is let in may read the whole document, and so may ask for its secrets.
+    /// Returns whether secrets are shown. Each admitted user may read the whole CIB, and so may ask for its secrets.
     default Disclosure disclosure() {
         return Disclosure.shownIf(isSet(Route.SECRETS));
     }
 
     Optional<String> header(String name);
 
-    /// The token of the session, if there is one.
+    /// Returns the session token, if there is one.
     Optional<String> token();
 
+    /// Returns the body, or throws a [Refusal] if it has the wrong type or is too long.
     String body();
 }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
 
-/// What is sent back.
+/// The response that the handler of a [Route] returns. Errors are thrown as a [Refusal] instead.
 public sealed interface ApiResponse {
     /// @param json a record of type A, in one line
     @SuppressWarnings("UnusedTypeParameter") // A route promises answers of one type.
@@ -16,19 +16,19 @@ public sealed interface ApiResponse {
         }
     }
 
-    /// The request is being carried out.
+    /// Status 202: the request is being carried out.
     ///
     /// @param location where its progress can be read
     record Accepted(String location) implements ApiResponse {}
 
-    /// All is done, and there is nothing to say.
+    /// Status 204: the request is done, and there is no content.
     record Done() implements ApiResponse {}
 
     /// @param type    of the text, as `application/xml`
     /// @param headers in addition
     record Text(String type, String text, Map<String, String> headers) implements ApiResponse {}
 
-    /// Much data, in a form that only our own programs read.
+    /// A stream of bytes, in a format that only Systole's own programs read.
     record Bytes(Content content) implements ApiResponse {
         @FunctionalInterface
         public interface Content {
@@ -36,9 +36,11 @@ public sealed interface ApiResponse {
         }
     }
 
-    /// Events, as they happen.
+    /// A stream of server-sent events.
     record Events(EventReader reader) implements ApiResponse {}
 
-    /// @param token for the cookie by which the user is known from now on; empty to forget it
+    /// A response that also sets the session cookie.
+    ///
+    /// @param token the cookie's value; empty to delete the cookie
     record Session(String token, ApiResponse answer) implements ApiResponse {}
 }

@@ -12,43 +12,44 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Balancing by measured load. A client that wants all moves repeats the request whenever the cluster is idle again.
+/// The API routes for balancing by measured load. To make all moves, a client repeats the request whenever the cluster is idle
+/// again.
 final class BalanceRoutes {
     private BalanceRoutes() {}
 
-    static List<Route> of(ClusterFeed feed, RequestSubmitter changes, QueryExecutor questions) {
+    static List<Route> of(ClusterFeed feed, RequestSubmitter submitter, QueryExecutor executor) {
         return List.of(
                 Route.get(
                         "/v1/balance",
                         BalancePlan.class,
                         "The moves that would relieve the fullest hosts",
-                        _ -> plan(feed.latest().view(), questions)),
+                        _ -> plan(feed.latest().view(), executor)),
                 Route.change(
                         Verb.POST,
                         "/v1/balance",
                         "Make the first of these moves",
-                        call -> move(call, feed, changes, questions)));
+                        call -> move(call, feed, submitter, executor)));
     }
 
-    private static Data<BalancePlan> plan(ClusterView view, QueryExecutor questions)
+    private static Data<BalancePlan> plan(ClusterView view, QueryExecutor executor)
             throws InterruptedException {
-        return questions.ask(
+        return executor.ask(
                 view.document(),
                 "balance " + view.snapshot().hostReports(LoadReport.TYPE),
                 () -> BalancePlan.of(view, BalancePlan.MOST_MOVES, Set.of()));
     }
 
     private static ApiResponse move(
-            ApiRequest call, ClusterFeed feed, RequestSubmitter changes, QueryExecutor questions)
+            ApiRequest call, ClusterFeed feed, RequestSubmitter submitter, QueryExecutor executor)
             throws InterruptedException {
         BalancePlan plan =
-                questions.work(() -> BalancePlan.of(ClusterView.of(feed.present()), 1, Set.of()));
+                executor.work(() -> BalancePlan.of(ClusterView.of(feed.present()), 1, Set.of()));
         BalanceMove move =
                 plan.moves().stream()
                         .findFirst()
                         .orElseThrow(
                                 () -> RequestSubmitter.refusal(String.join(" ", plan.lines())));
-        changes.make(
+        submitter.make(
                 call,
                 move.request(),
                 RequestSubmitter.Outages.REFUSED,

@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// The documents of the cluster, as Pacemaker has them.
+/// The API routes that read the present CIB as XML, and replace its configuration.
 ///
-/// @param past finds a document by the number of its configuration
+/// @param past finds a past CIB by the number of its configuration
 record ConfigurationRoutes(
         Cluster cluster,
         ClusterFeed feed,
@@ -85,7 +85,7 @@ record ConfigurationRoutes(
                 Map.of(TAG, tag(document)));
     }
 
-    /// Without the part that changes with the status.
+    /// Returns the ETag: the CIB's version, without the part that changes with the status.
     private static String tag(Element document) {
         CibVersion version = CibVersion.of(document);
         return quoted(version.adminEpoch() + "." + version.epoch());
@@ -152,7 +152,7 @@ record ConfigurationRoutes(
             throw Refusal.malformed("The root must be the element 'configuration'.");
         Element changed =
                 basis.replacing(basis.child("configuration").orElseThrow(), configuration);
-        // What was wrong before is no reason to refuse a change.
+        // Errors that existed before are no reason to refuse a change.
         var known = errors(basis).stream().map(Problem::what).toList();
         var errors = errors(changed).stream().filter(it -> !known.contains(it.what())).toList();
         if (!errors.isEmpty()) throw malformed(errors);

@@ -11,7 +11,7 @@ import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
 import java.util.List;
 
-/// Changes of the constraints between resources.
+/// The API routes that add and remove dependencies and separations between resources.
 record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private static final String DEPENDENCIES = "/v1/dependencies";
     private static final String SEPARATIONS = "/v1/separations";
@@ -51,7 +51,7 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
                         .with(ACCEPT));
     }
 
-    /// @param status of the answer if a name is not known
+    /// @param status the HTTP status for an unknown name
     static Depend dependency(
             int status, Element document, String vm, String on, Depend.Variant variant) {
         List<String> known = NameLookup.startable(document);

@@ -12,7 +12,7 @@ import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 
-/// Drains: hosts are emptied, and refilled.
+/// The API routes that begin a drain, report its progress and end it.
 record DrainRoutes(ClusterFeed feed, RequestSubmitter changes) {
     /// @param acceptOutages else a drain that would interrupt something or override a pin is refused
     /// @param partly        else a drain that can't empty its hosts is refused

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Fencing: the power of hosts is cut, whatever runs there.
+/// The API routes that list fence devices and past fencings, fence a host, and confirm that a lost host is off.
 record FencingRoutes(Cluster cluster, ClusterFeed feed) {
     private static final String PATH = "/v1/fencings";
 

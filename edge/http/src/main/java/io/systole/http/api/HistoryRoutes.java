@@ -33,17 +33,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// What moved in the past, and why.
+/// The API routes for the cluster's history: past moves, decisions with their reasons, and the journal.
 record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
     private static final int USUAL_LIMIT = 50;
     private static final int HIGHEST_LIMIT = 500;
 
-    /// How far back to look for decisions, step by step. The history is kept for 90 days.
+    /// The growing periods that are searched for decisions. The history is kept for 90 days.
     private static final List<Duration> REACHES =
             List.of(Duration.ofDays(1), Duration.ofDays(7), Duration.ofDays(90));
 
     /// @param start where each resource ran at the beginning
-    /// @param gaps  when systoled did not listen, though something happened
+    /// @param gaps  the periods in which something happened that systoled did not record
     public record Moves(
             Instant from,
             Instant until,
@@ -54,7 +54,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
             List<PastDrain> drains) {}
 
     /// @param decisions the newest first
-    /// @param hosts     how hosts went and came in the time that was searched, the oldest first
+    /// @param hosts     how hosts left and joined in the period that was searched, the oldest first
     public record Decisions(
             List<Decision> decisions,
             List<HostEvent> hosts,
@@ -203,7 +203,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
                 .findFirst();
     }
 
-    /// Looks back further and further, until enough is found.
+    /// Searches longer and longer periods, until enough is found.
     private ClusterHistory search(Instant until, Predicate<ClusterHistory> isEnough) {
         var history = ClusterHistory.of(List.of());
         for (Duration reach : REACHES) {
@@ -221,7 +221,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
         return new ApiResponse.Bytes(out -> past.copy(from, until, disclosure, out));
     }
 
-    // ---- The documents.
+    // ---- Past CIBs.
 
     private ClusterHistory read(Instant from, Instant until) {
         try {
@@ -243,7 +243,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
         return new UncheckedIOException("The history can't be read", broken);
     }
 
-    // ---- The queries.
+    // ---- Query parameters.
 
     static Optional<Instant> time(ApiRequest call, String name) {
         return call.query(name)

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Maintenance runs: one host after the other is emptied, worked on and refilled.
+/// The API routes that begin, show and control a maintenance run, in which one host after the other is drained and refilled.
 record MaintenanceRoutes(
         ClusterFeed feed, RequestSubmitter changes, Function<User, OperatedCluster> operated) {
     private static final String PATH = "/v1/maintenance";
@@ -54,7 +54,7 @@ record MaintenanceRoutes(
             Optional<Instant> rebootBegan) {}
 
     /// @param reboots     a host is done only after a new boot
-    /// @param interrupted the command of the run is gone, and the run can't end without one
+    /// @param interrupted the command that drives the run has exited, and the run can't end without one
     /// @param next        what to do about a run that may not continue by itself, as sentences
     /// @param resume      the command that continues the run
     public record Run(
@@ -75,14 +75,14 @@ record MaintenanceRoutes(
                                             state,
                                             MaintenanceRun.remarks(cluster, host),
                                             MaintenanceRun.rebootBegan(document, host))));
-            RunOptions terms = RunOptions.of(document);
+            RunOptions options = RunOptions.of(document);
             return new Run(
                     progress(hosts),
                     List.copyOf(hosts),
-                    terms.reboots(),
+                    options.reboots(),
                     MaintenanceRun.isInterrupted(cluster),
                     MaintenanceText.next(cluster),
-                    terms.resumption());
+                    options.resumption());
         }
 
         private static Progress progress(List<HostOfRun> hosts) {
@@ -193,7 +193,7 @@ record MaintenanceRoutes(
         RequestSubmitter.log(call, "systole maintenance " + words);
     }
 
-    /// The run continues when the host is back in service.
+    /// Ends the work on the current host. The run continues when the host is back in service.
     private ApiResponse worked(ApiRequest call) throws InterruptedException {
         Optional<NodeName> host =
                 MaintenanceRun.of(feed.present().document()).entrySet().stream()

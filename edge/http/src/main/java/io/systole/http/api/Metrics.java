@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToIntFunction;
 
-/// What a monitoring system wants to know, as Prometheus reads it.
+/// Formats the state of the cluster and of the server as Prometheus metrics, for `/metrics`.
 final class Metrics {
     private final StringBuilder text = new StringBuilder();
 
     private Metrics() {}
 
-    static String of(ClusterFeed feed, QueryExecutor questions) {
+    static String of(ClusterFeed feed, QueryExecutor executor) {
         ClusterStatus status = feed.latest().status();
         var metrics = new Metrics();
         metrics.add(
@@ -59,7 +59,7 @@ final class Metrics {
                 status.loads(),
                 HostLoad::memory);
         metrics.add("event_readers", "Connections that wait for events", feed.readers());
-        metrics.add("questions", "Questions that wait for the scheduler", questions.waiting());
+        metrics.add("questions", "Questions that wait for the scheduler", executor.waiting());
         metrics.add(
                 "state_seconds",
                 "How long it took to find out the state of the cluster",
@@ -69,8 +69,8 @@ final class Metrics {
         return metrics.text.toString();
     }
 
-    private static int number(boolean truth) {
-        return truth ? 1 : 0;
+    private static int number(boolean flag) {
+        return flag ? 1 : 0;
     }
 
     private void describe(String name, String help) {

@@ -6,7 +6,7 @@ import io.systole.control.text.NameLookup;
 import io.systole.model.NodeName;
 import java.util.List;
 
-/// Checks names that come from outside.
+/// Validates the host and resource names in API requests. It throws a [Refusal] for an unknown one.
 final class NameValidator {
     private NameValidator() {}
 
@@ -14,7 +14,7 @@ final class NameValidator {
         return new NodeName(name(404, "host", name, hosts(document)));
     }
 
-    /// Those in a body: there the path is right, but not what is asked for.
+    /// Validates host names from a request body. An unknown one gives status 422, because the path itself exists.
     static List<NodeName> hosts(Element document, List<String> names) {
         return names.stream()
                 .map(name -> name(422, "host", name, hosts(document)))
@@ -27,7 +27,7 @@ final class NameValidator {
         return CibValues.hosts(document).keySet().stream().map(NodeName::value).toList();
     }
 
-    /// @param status of the answer if it is not known
+    /// @param status the HTTP status for an unknown name
     static String name(int status, String kind, String name, List<String> known) {
         if (known.contains(name)) return name;
         throw Refusal.of(status, "Unknown name", NameLookup.unknown(kind, name, known));

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Describes the routes to other programs, as OpenAPI 3.1.
+/// Generates the OpenAPI 3.1 description of the routes, for `/v1/openapi.json`.
 final class OpenApi {
     private static final Pattern PART = Pattern.compile("\\{(\\w+)}");
 

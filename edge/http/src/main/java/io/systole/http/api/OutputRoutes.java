@@ -10,14 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.Function;
 
-/// The output of commands, which this warm process computes sooner than a new one.
+/// The API route that returns the output of `status`, `why` and `why-not`. The running daemon computes it sooner than a new JVM.
 final class OutputRoutes {
     private static final String TYPE = "text/plain; charset=utf-8";
 
     private OutputRoutes() {}
 
     static Route of(
-            ClusterFeed feed, Function<User, OperatedCluster> operated, QueryExecutor questions) {
+            ClusterFeed feed, Function<User, OperatedCluster> operated, QueryExecutor executor) {
         return Route.getText(
                         OutputRequest.PATH,
                         TYPE,
@@ -28,13 +28,13 @@ final class OutputRoutes {
                                     call,
                                     operated.apply(call.user())
                                             .knowing(latest.view(), latest.status()),
-                                    questions);
+                                    executor);
                         })
                 .with(OutputRequest.PARAMETERS.toArray(String[]::new));
     }
 
     private static ApiResponse output(
-            ApiRequest call, OperatedCluster cluster, QueryExecutor questions)
+            ApiRequest call, OperatedCluster cluster, QueryExecutor executor)
             throws InterruptedException {
         OutputRequest request =
                 OutputRequest.parse(call::query)
@@ -44,7 +44,7 @@ final class OutputRoutes {
                                         "Malformed request",
                                         "A parameter is wrong, or the command is not status, why or why-not.",
                                         "For example: ?command=why+web"));
-        // Names need not be those of this very moment.
+        // Names for shell completion may be slightly out of date.
         boolean isCurrent =
                 request.query() instanceof Query.KnownNames || cluster.cluster().confirmState();
         if (!isCurrent || !CibValues.isAnyHostOnline(cluster.document()))
@@ -54,7 +54,7 @@ final class OutputRoutes {
                     "This daemon can't confirm the state of the cluster now.",
                     "Run the command on the host.");
         String text =
-                questions.work(() -> {
+                executor.work(() -> {
                     request.query()
                             .objection(cluster.snapshot())
                             .ifPresent(it -> {
@@ -62,7 +62,7 @@ final class OutputRoutes {
                             });
                     return request.answer(cluster);
                 });
-        // By the length the client can tell an answer that was cut off.
+        // The length lets the client detect a truncated response.
         return new ApiResponse.Text(
                 TYPE,
                 text,

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// How the configuration has changed.
+/// The API routes that list past configurations, return one as XML, and roll back to it.
 record PastConfigurationRoutes(
         ClusterFeed feed, PastCibs past, QueryExecutor questions, RequestSubmitter changes) {
     private static final String PATH = "/v1/configurations";
@@ -92,7 +92,7 @@ record PastConfigurationRoutes(
         return new Text(XML, xml(document, feed.present().document(), call.disclosure()), Map.of());
     }
 
-    /// The configuration of a past document, or of the present one.
+    /// Returns the configuration section of a past CIB, or of the present one, as XML.
     static String xml(Element document, Element present, Disclosure disclosure) {
         CibVersion version = CibVersion.of(document);
         return CibWriter.write(
@@ -106,7 +106,7 @@ record PastConfigurationRoutes(
                 });
     }
 
-    /// With its secrets.
+    /// Returns the past CIB with this configuration number, including its secrets.
     Optional<Element> document(String number) {
         ConfigurationHistory history = read(Optional.empty(), Disclosure.MASKED);
         return history.find(number).map(history::document);

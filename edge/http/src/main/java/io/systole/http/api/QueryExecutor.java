@@ -17,17 +17,17 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Lets a few threads ask the scheduler, so that many questions can't hold up everything else. Equal questions about the same
-/// document are answered once.
+/// Runs the expensive work of API requests, such as simulations, on a few threads, so that it can't hold up everything else.
+/// Equal queries about the same CIB are computed once.
 public final class QueryExecutor implements AutoCloseable {
     private static final Duration LONGEST = Duration.ofSeconds(30);
     private static final int LONGEST_QUEUE = 64;
 
-    /// Half of the processors are left to the cluster and to those who only read.
+    /// Half of the processors are left to the cluster and to requests that only read.
     private static final int THREADS =
             Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
 
-    /// How many answers are kept.
+    /// The number of cached answers.
     private static final int KEPT = 100;
 
     private final ThreadPoolExecutor threads =
@@ -42,16 +42,16 @@ public final class QueryExecutor implements AutoCloseable {
     private final SequencedMap<String, CompletableFuture<Data<?>>> answers = new LinkedHashMap<>();
     private @Nullable Element document;
 
-    /// @param about    the document that is asked about
-    /// @param question differs from all others, and so contains all that the answer depends on
-    <A extends Record> Data<A> ask(Element about, String question, Supplier<A> answer)
+    /// @param about the CIB that the query is about
+    /// @param key   the cache key, which must contain all that the answer depends on
+    <A extends Record> Data<A> ask(Element about, String key, Supplier<A> answer)
             throws InterruptedException {
-        @SuppressWarnings("unchecked") // Each question has answers of one type.
-        Data<A> data = (Data<A>) await(find(about, question, () -> Data.of(answer.get())));
+        @SuppressWarnings("unchecked") // Each key has answers of one type.
+        Data<A> data = (Data<A>) await(find(about, key, () -> Data.of(answer.get())));
         return data;
     }
 
-    /// Work that is never the same.
+    /// Runs work whose result is not cached.
     <T> T work(Supplier<T> work) throws InterruptedException {
         return await(submit(work));
     }
@@ -61,13 +61,13 @@ public final class QueryExecutor implements AutoCloseable {
     }
 
     private synchronized CompletableFuture<Data<?>> find(
-            Element about, String question, Supplier<Data<?>> answer) {
+            Element about, String key, Supplier<Data<?>> answer) {
         if (about != document) answers.clear();
         document = about;
-        var known = answers.get(question);
+        var known = answers.get(key);
         if (known != null && !known.isCompletedExceptionally()) return known;
         var asked = submit(answer);
-        answers.putLast(question, asked);
+        answers.putLast(key, asked);
         if (answers.size() > KEPT) answers.pollFirstEntry();
         return asked;
     }
@@ -77,7 +77,7 @@ public final class QueryExecutor implements AutoCloseable {
         try {
             return CompletableFuture.supplyAsync(
                     () -> {
-                        // Nobody waits for it any more.
+                        // The caller has timed out.
                         if (System.nanoTime() > latest) throw busy();
                         return work.get();
                     },

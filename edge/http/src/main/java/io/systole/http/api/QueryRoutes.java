@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-/// What would happen, and why it is as it is.
+/// The API routes that simulate and explain: what-if plans, prechecks, host reports, `doctor`, `why` and `why-not`.
 ///
 /// @param restore makes the request for the number of a past configuration
 record QueryRoutes(
@@ -54,7 +54,7 @@ record QueryRoutes(
                         WhatIfRequest.class,
                         PlanReport.class,
                         "What would follow from changes and failures",
-                        (_, question) -> plan(question)),
+                        (_, whatIf) -> plan(whatIf)),
                 Route.get(
                                 "/v1/checks",
                                 Checks.class,
@@ -83,18 +83,18 @@ record QueryRoutes(
                         call -> whyNot(call.part("resource"), call.part("host"))));
     }
 
-    private Data<PlanReport> plan(WhatIfRequest question) throws InterruptedException {
+    private Data<PlanReport> plan(WhatIfRequest whatIf) throws InterruptedException {
         FeedSnapshot now = feed.latest();
 
-        if (!question.maintain().isEmpty()
-                || NameValidator.hosts(now.document(), question.drain()).stream()
+        if (!whatIf.maintain().isEmpty()
+                || NameValidator.hosts(now.document(), whatIf.drain()).stream()
                         .anyMatch(it -> !Drain.isOn(now.document(), it))) cluster.repeatPrechecks();
         DaemonReports reports = cluster.reports();
         return questions.ask(
                 now.document(),
-                "plan " + question + reports.prechecks().problems() + reports.prechecks().missed(),
+                "plan " + whatIf + reports.prechecks().problems() + reports.prechecks().missed(),
                 () ->
-                        question.answer(
+                        whatIf.answer(
                                 now,
                                 now.snapshot().with(reports),
                                 number -> restore.apply(number, now.document())));
@@ -132,16 +132,16 @@ record QueryRoutes(
 
     private Data<WhyReport> why(String thing) throws InterruptedException {
         FeedSnapshot now = feed.latest();
-        var troubles = now.status().troubles();
+        var leftovers = now.status().troubles();
         for (NodeName host : now.snapshot().hosts())
-            if (host.isSame(thing)) return Data.of(WhyReport.of(now.view(), host).with(troubles));
+            if (host.isSame(thing)) return Data.of(WhyReport.of(now.view(), host).with(leftovers));
         return questions.ask(
                 now.document(),
-                "why " + thing + troubles,
+                "why " + thing + leftovers,
                 () -> {
                     var known = now.snapshot().resources();
                     NameValidator.name(404, "host or resource", thing, known);
-                    return joined(thing, WhyReport.of(now.snapshot(), thing)).with(troubles);
+                    return joined(thing, WhyReport.of(now.snapshot(), thing)).with(leftovers);
                 });
     }
 
@@ -157,7 +157,7 @@ record QueryRoutes(
                 });
     }
 
-    /// A group or a clone has an answer for each of its parts.
+    /// Joins the answers for the parts of a group or a clone.
     private static WhyReport joined(String thing, List<WhyReport> parts) {
         if (parts.size() == 1) return parts.getFirst();
         return new WhyReport(

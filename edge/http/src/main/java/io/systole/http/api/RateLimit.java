@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/// Allows each caller so many of something in a minute.
+/// Limits how often each caller may do something in a minute, such as making a change or giving a wrong password.
 public final class RateLimit {
     private static final long PERIOD = Duration.ofMinutes(1).toNanos();
 
-    /// Callers that are remembered. Those who have not called for longest are forgotten.
+    /// The maximum number of callers that are tracked. The least recent ones are dropped.
     private static final int MOST = 10_000;
 
     private record Count(int number, long since) {}
@@ -38,7 +38,9 @@ public final class RateLimit {
                 && System.nanoTime() - count.since() <= PERIOD;
     }
 
-    /// @param what has been too often, as a sentence
+    /// Throws a [Refusal] with status 429 if the caller has reached the limit.
+    ///
+    /// @param what the message, as a sentence
     void check(String caller, String what) {
         if (isExceeded(caller))
             throw Refusal.of(429, "Too many requests", what, "Try again in a minute.");

@@ -2,16 +2,16 @@ package io.systole.http.api;
 
 import java.util.Optional;
 
-/// Why a request is not answered. To be thrown by whatever finds out.
+/// The exception by which any code rejects an API request. The server sends it as an HTTP error with a [Problem] body.
 public final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /// The type of what is refused only because of outages, which the caller may accept.
+    /// The problem type of a request that is refused only because of outages, which the caller may accept.
     static final String WOULD_INTERRUPT = "urn:systole:would-interrupt";
 
     private static final String BLANK = "about:blank";
 
-    /// As RFC 9457 wants it.
+    /// The body of an error response, as RFC 9457 defines it.
     ///
     /// @param type   for programs; `about:blank` if the status says it all
     /// @param detail what is wrong, as a sentence
@@ -30,7 +30,7 @@ public final class Refusal extends RuntimeException {
         return problem;
     }
 
-    /// For a caller who is not signed in: such a one is refused for no other reason, whatever else is wrong.
+    /// Returns the refusal for a caller who is not signed in: any status other than 401 and 403 becomes 401.
     public Refusal withoutDetails() {
         boolean isDenial = problem.status() == 401 || problem.status() == 403;
         return isDenial

@@ -21,11 +21,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Carries out requests as the command line does, but does not wait for their end.
+/// Submits the operator requests that arrive over the API, as the command line does, but does not wait for their completion.
 final class RequestSubmitter {
     private static final System.Logger LOG = System.getLogger(RequestSubmitter.class.getName());
 
-    /// A script that has gone wild shall not keep the cluster busy.
+    /// Keeps a runaway script from keeping the cluster busy.
     private static final int CHANGES_A_MINUTE = 300;
 
     private final Function<User, OperatedCluster> operated;
@@ -40,7 +40,7 @@ final class RequestSubmitter {
         this.questions = questions;
     }
 
-    /// Whether planned interruptions stop a request.
+    /// Whether the caller accepts planned interruptions.
     enum Outages {
         ACCEPTED,
         REFUSED;
@@ -50,7 +50,7 @@ final class RequestSubmitter {
         }
     }
 
-    /// A caller of the API can't be asked: it gives its consent beforehand.
+    /// An API caller can't be prompted, so it gives its consent beforehand.
     private record Caller(QueryExecutor questions, Outages outages, boolean isForced)
             implements RequestSubmission.Requester {
         @Override
@@ -73,9 +73,9 @@ final class RequestSubmitter {
         }
     }
 
-    /// What is kept of it where the document has no place for it.
+    /// Logs the user, the command and the reason, for which the CIB does not always have a place.
     static void log(ApiRequest call, String command) {
-        // A reason has no lines of its own: they might look like those of others.
+        // Line breaks in a reason could forge log entries.
         String reason =
                 call.reason().map(it -> " (" + it.replaceAll("\\p{Cntrl}", " ") + ")").orElse("");
         LOG.log(Level.INFO, "{0}: {1}{2}", call.user().name(), command, reason);

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Changes of single resources.
+/// The API routes that act on a single resource: move, start, stop, clean up, pin and so on.
 record ResourceRoutes(
         Cluster cluster, ClusterFeed feed, RequestSubmitter changes, QueryExecutor questions) {
     private static final String RESOURCE = "/v1/resources/";
@@ -38,7 +38,7 @@ record ResourceRoutes(
 
     public enum Manner {
         LIVE,
-        /// Stops, and starts there.
+        /// Stops the VM, and starts it on the target.
         RELOCATE
     }
 
@@ -120,7 +120,7 @@ record ResourceRoutes(
 
     // ---- Start, stop and so on.
 
-    /// Who asks for it knows that it interrupts something. `acceptOutages=false` is for the careful.
+    /// Outages are accepted unless `acceptOutages=false`: the caller of such an action knows that it interrupts something.
     private Route action(String word, String summary, Function<String, Request> request) {
         return Route.change(
                         Verb.POST,
@@ -158,7 +158,7 @@ record ResourceRoutes(
         return new Accepted(RESOURCE + id);
     }
 
-    // ---- Wishes.
+    // ---- Pins.
 
     private ApiResponse wish(ApiRequest call, NewPin wanted) throws InterruptedException {
         Element document = feed.latest().document();

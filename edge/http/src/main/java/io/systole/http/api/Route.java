@@ -6,13 +6,14 @@ import io.systole.http.json.RecordReader;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A path of the API: who may use it, what it takes, and what it answers.
+/// An endpoint of the API: its method and path, who may use it, its request and response bodies, and its handler. The server and
+/// [OpenApi] both read it.
 ///
-/// @param path    with parts that differ from call to call, as `/v1/resources/{id}`
+/// @param path    with parameters in braces, as `/v1/resources/{id}`
 /// @param summary without a full stop
-/// @param queries what may follow the question mark
-/// @param takes   the body
-/// @param gives   the answer if all goes well
+/// @param queries the names of the query parameters
+/// @param takes   the request body
+/// @param gives   the response body on success
 public record Route(
         Verb verb,
         String path,
@@ -32,17 +33,17 @@ public record Route(
 
     public enum Access {
         EVERYBODY,
-        /// Who may see the cluster.
+        /// Users who may see the cluster.
         VIEWERS,
-        /// Who may change the cluster.
+        /// Users who may change the cluster.
         OPERATORS
     }
 
-    /// What a body contains.
+    /// The kind of a request or response body.
     public sealed interface Content {
         record Nothing() implements Content {}
 
-        /// JSON.
+        /// A record as JSON.
         record Data(Class<? extends Record> type) implements Content {}
 
         /// @param type as `application/xml`
@@ -64,19 +65,19 @@ public record Route(
         A answer(ApiRequest call, B body) throws InterruptedException;
     }
 
-    /// Each change can be given one.
+    /// The query parameter for the operator's reason, which each change accepts.
     static final String REASON = "reason";
 
-    /// Set to `true`, it overrides the pre-flight checks of migrations, and accepts the loss of a VM's TPM state or UEFI variables.
+    /// The query parameter that overrides the migration prechecks, and accepts the loss of a VM's TPM state or UEFI variables.
     static final String FORCE = "force";
 
-    /// Set to `true`, it has an answer show passwords and other secrets.
+    /// The query parameter that makes a response show passwords and other secrets.
     static final String SECRETS = "showSecrets";
 
     private static final Content NOTHING = new Content.Nothing();
 
     static <A extends Record> Route get(
-            String path, Class<A> gives, String summary, Question<A> question) {
+            String path, Class<A> gives, String summary, Question<A> handler) {
         return new Route(
                 Verb.GET,
                 path,
@@ -85,7 +86,7 @@ public record Route(
                 List.of(),
                 NOTHING,
                 new Content.Data(gives),
-                question::answer);
+                handler::answer);
     }
 
     static Route getText(String path, String type, String summary, Handler handler) {
@@ -100,7 +101,7 @@ public record Route(
                 handler);
     }
 
-    /// A question that is too long for a path.
+    /// Creates a read-only POST route, for a query that is too long for a URL.
     static <B extends Record, A extends Record> Route ask(
             String path,
             Class<B> takes,
@@ -118,7 +119,7 @@ public record Route(
                 call -> handler.answer(call, read(call, takes)));
     }
 
-    /// Changes the cluster.
+    /// Creates a route that changes the cluster.
     static <B extends Record> Route change(
             Verb verb,
             String path,
@@ -136,7 +137,7 @@ public record Route(
                 call -> handler.answer(call, read(call, takes)));
     }
 
-    /// Changes the cluster, without a body.
+    /// Creates a route that changes the cluster and takes no body.
     static Route change(Verb verb, String path, String summary, Handler handler) {
         return new Route(
                 verb, path, Access.OPERATORS, summary, List.of(REASON), NOTHING, NOTHING, handler);

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The checks of the services in VMs.
+/// The API routes that set and remove the service check of a VM.
 record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private static final String PATH = "/v1/service-checks/{vm}";
     private static final String ACCEPT = "acceptOutages";
@@ -44,7 +44,7 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
         return new Accepted("/v1/resources/" + request.resource());
     }
 
-    /// @param status of the answer if the VM is not known
+    /// @param status the HTTP status for an unknown VM
     static CheckService request(
             int status,
             FeedSnapshot now,

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Who calls, and what this user may do.
+/// The API routes that sign in, sign out, and show the present user's rights.
 final class SessionRoutes {
     private static final String PATH = "/v1/session";
 
     public record Credentials(String user, String password) {}
 
-    /// @param reason why it may change nothing
+    /// @param reason why the user may change nothing
     /// @param host   the host that answers
     public record Session(
             String user, boolean mayChange, Optional<String> reason, Optional<NodeName> host) {

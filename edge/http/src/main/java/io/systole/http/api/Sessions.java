@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// Who is known by which token. A restart forgets them all.
+/// Maps session tokens to signed-in users. It keeps them in memory, so a restart ends all sessions.
 final class Sessions {
     private static final Duration LONGEST_SILENCE = Duration.ofHours(2);
 
@@ -27,7 +27,7 @@ final class Sessions {
 
     private final SecureRandom random = new SecureRandom();
 
-    /// The one that was used last is at the end.
+    /// Ordered by last use, the most recent at the end.
     private final SequencedMap<String, Session> sessions = new LinkedHashMap<>();
 
     /// @param longest after which the password must be checked again

@@ -9,11 +9,11 @@ import io.systole.http.feed.ClusterFeed;
 import java.util.List;
 import java.util.Optional;
 
-/// The state of the cluster, and its events.
+/// The API routes for the present state of the cluster, and for its event stream.
 final class StateRoutes {
     private static final int MOST_READERS = 1000;
 
-    /// @param votes missing if Corosync can't be asked
+    /// @param votes missing if Corosync can't be queried
     public record Quorum(Optional<Votes> votes) {}
 
     private StateRoutes() {}

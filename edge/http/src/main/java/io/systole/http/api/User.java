@@ -3,11 +3,11 @@ package io.systole.http.api;
 import io.systole.control.access.UserRole;
 import java.util.Optional;
 
-/// Somebody who may see the cluster.
+/// An authenticated user of the API, who may at least see the cluster.
 ///
 /// @param mayChange else only see it
 public record User(String name, boolean mayChange) {
-    /// The name of the daemons of other hosts.
+    /// The user name of the daemons of other hosts.
     public static final String DAEMON = "@systoled";
 
     /// @throws Refusal if the user may not

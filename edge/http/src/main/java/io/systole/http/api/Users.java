@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 
-/// Knows who has signed in with a password.
+/// Signs users in by password, and recognizes them by their session cookie or basic authentication. It limits wrong passwords for
+/// each address.
 public final class Users {
     private static final int FAILURES_A_MINUTE = 10;
 
@@ -18,7 +19,7 @@ public final class Users {
     /// Checks a password.
     @FunctionalInterface
     public interface Passwords {
-        /// Empty if it is wrong.
+        /// Returns the user, or empty if the password is wrong.
         ///
         /// @throws Refusal if the user may not see the cluster
         Optional<User> check(String user, String password);
@@ -32,7 +33,7 @@ public final class Users {
         this.passwords = passwords;
     }
 
-    /// Who calls with this cookie, or with the header `Authorization`, which programs send instead.
+    /// Returns the user for this cookie, or for the header `Authorization`, which programs send instead.
     public Optional<User> find(
             Optional<String> token, Optional<String> authorization, String address) {
         return token.flatMap(sessions::find)
@@ -42,7 +43,7 @@ public final class Users {
                                 .flatMap(header -> withHeader(header, address)));
     }
 
-    /// Checking a password takes long, so the header is a token after the first time.
+    /// Checking a password is slow, so after the first time the header serves as a session token.
     private Optional<User> withHeader(String header, String address) {
         Optional<User> known = sessions.find(header);
         if (known.isPresent()) return known;

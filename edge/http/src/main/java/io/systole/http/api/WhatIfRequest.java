@@ -27,16 +27,16 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/// Changes and failures that are only supposed.
+/// The body of `POST /v1/plan`: the changes and failures to simulate.
 ///
 /// @param stay           leaves the resources where they are when a drain ends
 /// @param migrate        resources, and the host to which each migrates; an empty one for the best
-/// @param relocate       the same, by stop and start
+/// @param relocate       like `migrate`, but by stop and start
 /// @param lose           hosts that are lost
 /// @param failMigrations resources whose first live migration fails
 /// @param rollback       the number of a past configuration
 /// @param maintain       the hosts of a maintenance run. It is planned alone
-/// @param resume         the rest of the present maintenance run, likewise
+/// @param resume         plans the rest of the present maintenance run, also alone
 public record WhatIfRequest(
         List<String> drain,
         List<String> undrain,

@@ -1,4 +1,4 @@
-/// The paths of the API. Each is declared once: for the server, and for `openapi.json`.
+/// The routes of the API. Each is declared once, for both the server and `openapi.json`.
 @NullMarked
 package io.systole.http.api;
 

@@ -17,7 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/// The daemon of this host, which knows by its socket who asks. The JDK's HTTP client can't use such a socket.
+/// A minimal HTTP client for this host's `systoled`. It uses the daemon's UNIX socket, which identifies the caller, and which the
+/// JDK's HTTP client does not support.
 public record LocalServer(Path socket) {
     public static final Path USUAL_SOCKET = Path.of("/run/systole/api.sock");
 
@@ -26,10 +27,11 @@ public record LocalServer(Path socket) {
     private static final Pattern CONTENT_LENGTH =
             Pattern.compile("(?i)\\nContent-Length: (\\d{1,18})");
 
-    /// For what the command line can find out by itself.
+    /// The timeout for answers that the command line can also compute itself.
     private static final long QUICK_SECONDS = 5;
 
-    /// Empty if the daemon is absent, behind or slow, or refuses for any reason: the caller can compute it, or the error, too.
+    /// Returns the output, or empty if the daemon is absent, out of date or slow, or refuses. The caller then computes the
+    /// output, or the error, itself.
     public Optional<String> output(OutputRequest request) {
         try {
             return Optional.of(
@@ -44,7 +46,7 @@ public record LocalServer(Path socket) {
         return Boolean.TRUE.equals(json(get("/v1/session", QUICK_SECONDS)).get("mayChange"));
     }
 
-    /// A copy of the journal of a time, with its secrets.
+    /// Returns a copy of the journal for a period, with its secrets.
     ///
     /// @throws RemoteException if the user may not see the cluster
     public byte[] journal(Instant from, Instant until) throws IOException {
@@ -76,7 +78,7 @@ public record LocalServer(Path socket) {
         };
     }
 
-    /// In HTTP 1.0 an answer comes in one piece, and ends with the connection.
+    /// Uses HTTP 1.0, in which a response is not chunked and ends with the connection.
     private byte[] exchange(String path, long seconds) throws IOException {
         try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS)
@@ -93,7 +95,7 @@ public record LocalServer(Path socket) {
         try {
             channel.close();
         } catch (IOException gone) {
-            // Then nobody waits for it any more.
+            // Nobody waits for the response any more.
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// What the command line asks `systoled` to print.
+/// A request to `systoled` for the formatted output of a [Query], with the caller's display settings.
 public record OutputRequest(Query query, boolean isJson, Display display, AnsiColors colors) {
     public static final String PATH = "/v1/output";
 
@@ -52,7 +52,7 @@ public record OutputRequest(Query query, boolean isJson, Display display, AnsiCo
         return path.toString();
     }
 
-    /// Empty if a parameter is wrong.
+    /// Parses the query parameters, or returns empty if one is invalid.
     public static Optional<OutputRequest> parse(Function<String, Optional<String>> parameters) {
         Predicate<String> isSet = name -> parameters.apply(name).equals(Optional.of("true"));
         try {
@@ -83,7 +83,7 @@ public record OutputRequest(Query query, boolean isJson, Display display, AnsiCo
         }
     }
 
-    /// The one place that computes it, whichever process does.
+    /// Computes the output, in the daemon as well as in the command line.
     public String answer(OperatedCluster cluster) {
         return isJson ? Json.write(query.data(cluster)) : query.text(cluster, display, colors);
     }

@@ -44,14 +44,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/// A cluster behind the API of one of its hosts. To be used by any thread.
+/// Implements [Cluster] on top of the HTTP API of one of its hosts. It is thread-safe.
 ///
-/// It reads documents with their secrets, as a program on a host does. They are masked where they are shown.
+/// It reads CIBs with their secrets, as a program on a host does. The secrets are masked where they are shown.
 public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable {
     private static final Duration MOMENT = Duration.ofMillis(200);
     private static final Duration BEFORE_ANOTHER_TRY = Duration.ofSeconds(1);
 
-    /// @param time  the cluster's, when the document was read
+    /// @param time  the cluster's time when the CIB was read
     /// @param taken when that was, by the clock of this process
     private record Reading(Element document, Instant time, long taken) {}
 
@@ -75,7 +75,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         return cluster;
     }
 
-    /// The policy by which the cluster decides.
+    /// Returns the policy by which the cluster decides.
     public Policy policy() {
         record State(Policy policy) {}
         return server.get("/v1/state", State.class).policy();
@@ -94,7 +94,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         Thread.sleep(MOMENT);
     }
 
-    // ---- The document.
+    // ---- The CIB.
 
     @Override
     public Element document() {
@@ -125,7 +125,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         listeners.forEach(listener -> listener.accept(next.document()));
     }
 
-    /// Reads the document whenever an event reports a later version.
+    /// Reads the CIB again whenever an event reports a later version.
     private void listen() {
         while (!Thread.currentThread().isInterrupted()) {
             try (var in =
@@ -156,7 +156,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         return CibVersion.of(document()).toString();
     }
 
-    // ---- The past.
+    // ---- History.
 
     public PastDecisions past(Disclosure disclosure) {
         return new RemoteHistory(this, server, disclosure);
@@ -194,7 +194,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     // ---- Changes.
 
-    /// Returns when the change can be seen in the document.
+    /// Returns when the change is visible in [#document].
     @Override
     public ClusterReply change(Element basis, Element changed) {
         CibVersion version = CibVersion.of(basis);
@@ -228,7 +228,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     // ---- Fencing.
 
-    /// Returns when it has begun.
+    /// Returns when the fencing has begun.
     @Override
     public ClusterReply fence(NodeName host, FenceAction action) {
         return server.post("/v1/fencings", Json.line(Map.of("host", host, "action", action)));
@@ -250,7 +250,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     // ---- Votes.
 
-    /// An older server does not report them.
+    /// Returns empty for an older server, which does not report votes.
     @Override
     public Optional<Votes> votes() {
         try {
@@ -261,7 +261,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         }
     }
 
-    /// A command that waits outlasts a server that is away for a while.
+    /// Returns unknown reports if the server is away, so that a waiting command outlasts that.
     @Override
     public DaemonReports reports() {
         try {
@@ -300,7 +300,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     // ---- Migrations.
 
-    /// An older server does not know them.
+    /// Reports the prechecks as unreadable if the server is too old to know them.
     @Override
     public HostPrechecks prechecks() {
         try {

@@ -1,6 +1,6 @@
 package io.systole.http.client;
 
-/// The server could not be asked, or did not answer. The message says why, as a sentence.
+/// Thrown when a request to the API fails or is refused. The message gives the reason as a sentence.
 public final class RemoteException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -8,7 +8,7 @@ public final class RemoteException extends RuntimeException {
         UNREACHABLE,
         /// Nobody has signed in, or the user may not see the cluster.
         NOT_ALLOWED,
-        /// The server does not know what was asked for.
+        /// The server does not know the path or the name (status 404).
         UNKNOWN,
         REFUSED
     }

@@ -32,10 +32,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// The past of a cluster behind an API.
+/// Reads the past decisions of a remote cluster from its API, page by page.
 record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disclosure)
         implements PastDecisions {
-    /// As many as the API reports at once.
+    /// The most decisions that the API returns at once.
     private static final int PAGE = 500;
 
     @Override
@@ -128,7 +128,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
         }
     }
 
-    // ---- What is read of the answers.
+    // ---- The parts of the responses that are read.
 
     private record Page(
             List<Listed> decisions,

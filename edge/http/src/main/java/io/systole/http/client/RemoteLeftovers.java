@@ -4,7 +4,7 @@ import io.systole.control.report.LeftoverDomain;
 import java.time.Duration;
 import java.util.List;
 
-/// The `troubles` of a server's state, which is fetched only now and then.
+/// Fetches the leftover domains (`troubles` in `/v1/state`) for a [RemoteCluster], and caches them for five seconds.
 final class RemoteLeftovers {
     private static final long PAUSE = Duration.ofSeconds(5).toNanos();
 
@@ -17,7 +17,7 @@ final class RemoteLeftovers {
         try {
             troubles = server.get("/v1/state", State.class).troubles();
         } catch (RemoteException failure) {
-            // A command that waits outlasts a restart of the server.
+            // Keep the last list, so that a waiting command outlasts a restart of the server.
         }
         askedAt = System.nanoTime();
         return troubles;

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 
-/// Sends requests to the API.
+/// The HTTP client of [RemoteCluster]: it sends requests to the API of one host, with the user's credentials.
 public final class RemoteServer implements AutoCloseable {
     private static final Duration CONNECTING = Duration.ofSeconds(10);
     private static final Duration LONGEST = Duration.ofMinutes(1);
@@ -38,7 +38,7 @@ public final class RemoteServer implements AutoCloseable {
 
     /// @param url         `https://xen1:7410`
     /// @param credentials none for a server that wants no sign-in
-    /// @param isKnown     whether to trust a server with this fingerprint, which nobody else has signed
+    /// @param isKnown     whether to trust a certificate with this fingerprint, if the usual validation fails
     public RemoteServer(URI url, Optional<Credentials> credentials, Predicate<String> isKnown) {
         this.url = url;
         this.authorization = credentials.map(Credentials::header);
@@ -96,7 +96,7 @@ public final class RemoteServer implements AutoCloseable {
         return reply(response);
     }
 
-    /// An answer that does not end.
+    /// Opens an endless response, such as the event stream.
     InputStream stream(String path) throws IOException, InterruptedException {
         return client.send(request(path).build(), BodyHandlers.ofInputStream()).body();
     }

@@ -16,7 +16,8 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Trusts a server whose certificate is signed as usual, or whose fingerprint is known: most clusters sign their own.
+/// A TLS trust manager that accepts a server whose certificate is signed as usual, or whose fingerprint is known. Most clusters
+/// sign their own.
 final class ServerTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager usual;
     private final Predicate<String> isKnown;
@@ -50,8 +51,8 @@ final class ServerTrust extends X509ExtendedTrustManager {
             throws CertificateException {
         try {
             usual.checkServerTrusted(chain, type, engine);
-        } catch (CertificateException malformed) {
-            if (!isKnown.test(fingerprint(chain[0]))) throw malformed;
+        } catch (CertificateException untrusted) {
+            if (!isKnown.test(fingerprint(chain[0]))) throw untrusted;
         }
     }
 
@@ -76,7 +77,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
         checkServerTrusted(chain, type, (SSLEngine) null);
     }
 
-    // ---- No client shows a certificate.
+    // ---- Client certificates are not used.
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, @Nullable Socket socket) {

@@ -1,4 +1,4 @@
-/// A cluster as another server reports it, for programs that run anywhere.
+/// Clients of the API: `Cluster` for a cluster that another host serves, and requests to this host's daemon.
 @NullMarked
 package io.systole.http.client;
 

@@ -23,13 +23,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Follows a cluster in a thread of its own, so that readers of its state never wait for the scheduler.
+/// Keeps the state of a cluster current for the API, and publishes its changes as events. It works in a thread of its own, so
+/// that readers never wait for the scheduler.
 public final class ClusterFeed implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ClusterFeed.class.getName());
 
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /// How long a state is kept after the time for the next decision.
+    /// The minimum age at which a view is recomputed because the time for the next decision has passed.
     private static final Duration LONGEST_VIEW = Duration.ofSeconds(10);
 
     private static final Duration LONGEST_REST = Duration.ofSeconds(2);
@@ -53,7 +54,7 @@ public final class ClusterFeed implements AutoCloseable {
     private final Thread thread;
     private volatile FeedSnapshot latest;
 
-    /// Newer than the latest state, if that could not be computed.
+    /// The newest CIB. It is ahead of `latest` if its state could not be computed.
     private Element newest;
 
     private volatile Duration worked = Duration.ZERO;
@@ -77,9 +78,9 @@ public final class ClusterFeed implements AutoCloseable {
         thread = LargeStackThread.of("feed", this::run);
     }
 
-    /// Returns when the state of the cluster is known.
+    /// Starts the feed, and returns when the first state is known.
     ///
-    /// @param policy takes the policy that the document names, and returns the one that decides
+    /// @param policy takes the policy that the CIB names, and returns the one that decides
     /// @param name   for a cluster whose configuration gives it none
     public static ClusterFeed start(
             Cluster cluster,
@@ -95,12 +96,12 @@ public final class ClusterFeed implements AutoCloseable {
         return latest;
     }
 
-    /// The cluster as it is now, for changes. Its state may not be known yet.
+    /// Returns the cluster as it is now, as the basis for changes. It may be newer than [#latest].
     public Snapshot present() {
         return new Snapshot(cluster.document(), time.instant(), policy, cluster.reports());
     }
 
-    /// The latest state, as it is sent.
+    /// Returns the latest status as JSON.
     public String json() {
         return latest.json(time.instant());
     }
@@ -110,17 +111,17 @@ public final class ClusterFeed implements AutoCloseable {
         return new EventReader(this, events, lastId);
     }
 
-    /// Tells all readers of something that the document does not show.
+    /// Sends all readers a message about something that the CIB does not show.
     public void announce(String sentence) {
         events.add(latest.index(), List.of(new Event.News(time.instant(), sentence)));
     }
 
-    /// How many listen to the events.
+    /// Returns the number of clients that listen to the events.
     public int readers() {
         return events.readers();
     }
 
-    /// How long it took to find out the latest state.
+    /// Returns how long it took to compute the latest state.
     public double seconds() {
         return worked.toMillis() / 1000.0;
     }
@@ -145,11 +146,11 @@ public final class ClusterFeed implements AutoCloseable {
                 }
             }
         } catch (InterruptedException closed) {
-            // Nobody reads any more.
+            // The feed was closed.
         }
     }
 
-    /// They change without the document.
+    /// Whether the leftover domains have changed, which happens without a change of the CIB.
     private boolean hasOtherTroubles() {
         return !cluster.leftoverDomains().equals(latest.status().troubles());
     }
@@ -161,7 +162,7 @@ public final class ClusterFeed implements AutoCloseable {
                 && now.isAfter(view.now().plus(LONGEST_VIEW));
     }
 
-    /// Leaves at least half of a processor to others, in clusters that take the scheduler long.
+    /// Pauses after an update, to leave at least half of a processor to others if the scheduler is slow.
     private static void rest(Duration worked) throws InterruptedException {
         Thread.sleep(worked.compareTo(LONGEST_REST) < 0 ? worked : LONGEST_REST);
     }
@@ -173,7 +174,7 @@ public final class ClusterFeed implements AutoCloseable {
         try {
             publish(before, arrivals);
         } catch (RuntimeException | StackOverflowError failure) {
-            // The next change may be understood again.
+            // The next CIB may be computable again.
             if (!latest.status().failures().contains(OUT_OF_DATE)) {
                 LOG.log(Level.ERROR, "The state of the cluster can't be computed", failure);
                 ClusterStatus old = latest.status().with(OUT_OF_DATE);
@@ -198,14 +199,14 @@ public final class ClusterFeed implements AutoCloseable {
         if (!configuration.isEmpty())
             changes.add(new Event.Configuration(now.index(), configuration));
         changes.add(Event.State.of(now.status()));
-        // Who hears of a change, and asks, must find it.
+        // Set the state first: a client that gets an event and then queries must find the change.
         latest = now.with(events.latest() + 1);
         events.add(now.index(), changes);
     }
 
-    /// Fencing shows in the state of the hosts, and asking for it takes a while.
-    private static boolean isAnyLost(FeedSnapshot picture) {
-        return picture.status().hosts().stream()
+    /// Fencings are queried only while a host is lost, because the query is slow.
+    private static boolean isAnyLost(FeedSnapshot snapshot) {
+        return snapshot.status().hosts().stream()
                 .anyMatch(host -> host.state() == HostStatus.State.LOST);
     }
 

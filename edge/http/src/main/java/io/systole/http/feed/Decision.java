@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A decision that moved something, as the API reports it.
+/// A decision of the scheduler that moved something, as the API reports it.
 ///
-/// @param number the version of the document in which it shows first
+/// @param number the version of the CIB in which it shows first
 public record Decision(String number, Instant at, String summary, List<Move> moves) {
     private static final int MAX_SHOWN = 3;
 

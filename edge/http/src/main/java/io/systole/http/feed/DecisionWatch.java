@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds the decisions that are being carried out.
+/// Derives from the incoming CIBs which decisions are being carried out, for the events of a [ClusterFeed].
 final class DecisionWatch {
-    /// How many documents are kept while the cluster does not come to rest.
+    /// The maximum number of CIBs that are kept while the cluster stays busy.
     private static final int MOST = 2000;
 
-    /// Since the cluster was at rest.
+    /// The CIBs since the cluster was last settled.
     private final List<JournalEntry> entries = new ArrayList<>();
 
     private final Map<String, Decision> reported = new HashMap<>();
@@ -30,7 +30,7 @@ final class DecisionWatch {
                         arrival.at(), new CibUpdate(arrival.document(), Optional.empty())));
     }
 
-    /// The decisions that are new, or of which more is known now.
+    /// Returns an event for each decision that is new, or of which more is known.
     List<Event> after(List<Arrival> arrivals, boolean isAtRest) {
         arrivals.forEach(this::add);
         var news = new ArrayList<Event>();

@@ -17,25 +17,25 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Something that has changed, as `/v1/events` reports it.
+/// A change in the cluster, as `/v1/events` reports it.
 public sealed interface Event {
-    /// The record that is written as JSON.
+    /// Returns the record that is written as JSON.
     default Object data() {
         return this;
     }
 
-    /// The type of [#data], for a kind of events.
+    /// Returns the type of [#data] for a class of events.
     static Class<?> dataType(Class<?> event) {
         RecordComponent first = event.getRecordComponents()[0];
         return first.getName().equals("data") ? first.getType() : event;
     }
 
-    /// The word for a kind of events.
+    /// Returns the name that a class of events has in the stream.
     static String name(Class<?> event) {
         return event == Decided.class ? "decision" : event.getSimpleName().toLowerCase(Locale.ROOT);
     }
 
-    /// The cluster without its hosts and resources. It ends all that has changed by one version of the document.
+    /// The status without its hosts and resources. It is the last event for each version of the CIB.
     record State(
             String index,
             Instant at,
@@ -83,7 +83,7 @@ public sealed interface Event {
 
     record News(Instant at, String sentence) implements Event {}
 
-    /// A live migration is in progress. It is soon outdated, so it is not sent to clients later.
+    /// The progress of a live migration. It is soon outdated, so it is not sent to clients later.
     record Progress(
             String resource,
             Optional<Double> share,

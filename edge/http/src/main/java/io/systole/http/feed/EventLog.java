@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// The latest events, as server-sent events, for everybody who listens.
+/// Buffers the latest events for all listening clients, formatted as server-sent events.
 ///
-/// Events are added in batches: all that has changed by one version of the document. The id of an event is the version up to which
+/// Events are added in batches, each with all changes of one version of the CIB. The id of an event is the version up to which
 /// its reader knows everything. So only the last event of a batch has the id of the batch, and a reader whose connection breaks
 /// within a batch gets the whole batch again.
 final class EventLog {
@@ -18,7 +18,7 @@ final class EventLog {
     private static final long KEPT = 1_000_000;
 
     /// @param number counts the batches
-    /// @param index  the version of the document
+    /// @param index  the version of the CIB
     /// @param text   as it is sent
     record Batch(long number, String index, String text) {}
 
@@ -28,12 +28,12 @@ final class EventLog {
     private int readers;
     private boolean isClosed;
 
-    /// @param index the version of the document before the first event
+    /// @param index the version of the CIB before the first event
     EventLog(String index) {
         last = new Batch(0, index, "");
     }
 
-    /// @param index the version of the document that leads to these events
+    /// @param index the version of the CIB that leads to these events
     synchronized void add(String index, List<Event> events) {
         var text = new StringBuilder();
         for (Event event : events.subList(0, events.size() - 1))
@@ -75,9 +75,10 @@ final class EventLog {
         return last.number();
     }
 
-    /// The batch up to which a reader knows everything, if all later ones are still here.
+    /// Returns the batch up to which a reader with this version knows everything, if all later ones are still buffered.
     ///
-    /// Several can have the same version, because time passes. The reader may have seen only the first of them, which may be gone.
+    /// Several batches can have the same version, because time alone causes events. The reader may have seen only the first of
+    /// them, which may be gone.
     synchronized Optional<Long> find(String index) {
         Batch oldest = batches.peek();
         if (oldest != null && oldest.index().equals(index)) return Optional.of(oldest.number() - 1);
@@ -87,7 +88,7 @@ final class EventLog {
                 .map(Batch::number);
     }
 
-    /// What a reader gets next.
+    /// The result of waiting for events.
     sealed interface Next {
         record Events(long number, String text) implements Next {}
 
@@ -98,9 +99,9 @@ final class EventLog {
         record End() implements Next {}
     }
 
-    /// All events after a batch, which may be still to come. Waits if there are none.
-    synchronized Next after(long number, Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+    /// Returns all events after a batch, which may itself be still to come. Waits if there are none.
+    synchronized Next after(long number, Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
         while (!isClosed && last.number() <= number) {
             long left = end - System.nanoTime();
             if (left <= 0) return new Next.Silence();

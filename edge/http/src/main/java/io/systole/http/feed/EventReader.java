@@ -4,9 +4,9 @@ import io.systole.http.feed.EventLog.Next;
 import java.time.Duration;
 import java.util.Optional;
 
-/// One of those who listen to the events. To be used by one thread.
+/// One client's position in the event stream of a [ClusterFeed]. It is not thread-safe.
 public final class EventReader implements AutoCloseable {
-    /// Shorter than proxies wait before they give up a silent connection.
+    /// Shorter than the time after which proxies close an idle connection.
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
     private final EventLog events;
@@ -21,12 +21,12 @@ public final class EventReader implements AutoCloseable {
             known = place.get();
             return;
         }
-        FeedSnapshot picture = feed.latest();
-        known = picture.batch();
-        beginning = EventLog.text("state", picture.index(), feed.json());
+        FeedSnapshot snapshot = feed.latest();
+        known = snapshot.batch();
+        beginning = EventLog.text("state", snapshot.index(), feed.json());
     }
 
-    /// What is to be sent next: first the whole state, unless the events since the last connection are known. Waits for news.
+    /// Waits for the next text to send. The first is the whole state, unless the events since the last connection are known.
     ///
     /// @return empty if there will be nothing more
     public Optional<String> next() throws InterruptedException {

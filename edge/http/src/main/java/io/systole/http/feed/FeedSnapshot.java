@@ -7,10 +7,10 @@ import io.systole.control.view.Snapshot;
 import io.systole.http.json.Json;
 import java.time.Instant;
 
-/// All that is known of the cluster at a moment. It is made once, for everybody who asks.
+/// The state of the cluster that a [ClusterFeed] has computed for one moment. All API requests share it.
 ///
-/// @param json  the status
-/// @param batch the latest events that are contained
+/// @param json  the status as JSON
+/// @param batch the number of the latest batch of events that this state includes
 public record FeedSnapshot(
         Snapshot snapshot, ClusterView view, ClusterStatus status, String json, long batch) {
 
@@ -28,12 +28,12 @@ public record FeedSnapshot(
         return snapshot.document();
     }
 
-    /// The version of the document.
+    /// Returns the version of the CIB.
     public String index() {
         return status.index();
     }
 
-    /// The status, which still holds at this time.
+    /// Returns the status as JSON, with its time replaced by `now`.
     String json(Instant now) {
         String time = status.at().toString();
         int position = json.indexOf(time);

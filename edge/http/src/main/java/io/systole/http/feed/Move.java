@@ -9,9 +9,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What became of a resource by a decision, as the API reports it.
+/// A migration, start, stop or change of role of one resource in a [Decision], as the API reports it.
 ///
-/// @param took     in seconds, also if it failed; none if nothing was heard of its end
+/// @param took     in seconds, also if it failed; none if its end is unknown
 /// @param decision its number
 /// @param because  sentences, each the reason of the one before, where they were asked for
 /// @param down     for a start: the seconds in which the resource did not run, if they are known
@@ -59,7 +59,7 @@ public record Move(
         };
     }
 
-    /// `db moves live to xen2`
+    /// Returns a clause such as `db moves live to xen2`.
     String summary() {
         String host = to.or(() -> from).map(NodeName::value).orElse("");
         if (failure.filter(Result.Failed::isCancel).isPresent())

@@ -9,9 +9,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// The documents that have not been looked at yet.
+/// The queue of CIB versions that a [ClusterFeed] has yet to process.
 final class PendingCibs {
-    /// More than that wait only while the scheduler takes very long. Then the oldest are skipped.
+    /// The capacity, reached only while the scheduler is very slow. Then the oldest are dropped.
     private static final int MOST = 2000;
 
     /// @param at when it came, by the cluster's clock
@@ -19,16 +19,16 @@ final class PendingCibs {
 
     private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
 
-    /// Returns at once, because it holds up the cluster.
+    /// Never blocks, because that would hold up the cluster.
     void add(Element document, Instant at) {
         arrivals.add(new Arrival(document, at));
         if (arrivals.size() > MOST) arrivals.poll();
     }
 
-    /// All that have come; waits for the first one.
-    List<Arrival> take(Duration patience) throws InterruptedException {
+    /// Removes and returns all queued CIBs. Waits for the first one until the timeout.
+    List<Arrival> take(Duration timeout) throws InterruptedException {
         var taken = new ArrayList<Arrival>();
-        Arrival first = arrivals.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
+        Arrival first = arrivals.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
         if (first == null) return taken;
         taken.add(first);
         arrivals.drainTo(taken);

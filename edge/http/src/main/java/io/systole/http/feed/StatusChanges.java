@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Finds what differs between two states of a cluster.
+/// Compares two [ClusterStatus] values, and returns an [Event] for each changed host and resource.
 final class StatusChanges {
     private StatusChanges() {}
 

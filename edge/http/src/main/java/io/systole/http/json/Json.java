@@ -18,7 +18,7 @@ import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
 
-/// Writes records, maps, lists, texts, numbers and truths by Jackson's generators.
+/// Writes records, maps, lists, strings, numbers and booleans as JSON, with Jackson's generators.
 ///
 /// A record is an object with a member for each component. An empty `Optional` leaves its member out.
 public final class Json {
@@ -37,17 +37,17 @@ public final class Json {
 
     private Json() {}
 
-    /// Indented by two blanks, with lists of single values in one line.
+    /// Returns JSON indented by two spaces, with each list of scalars on one line.
     public static String write(Object value) {
         return write(value, FACTORY, new Indented()) + "\n";
     }
 
-    /// In one line, for programs.
+    /// Returns JSON on one line, for programs.
     public static String line(Object value) {
         return write(value, FACTORY, ObjectWriteContext.empty());
     }
 
-    /// The same values in any format of Jackson.
+    /// Writes the value in any of Jackson's formats, such as YAML.
     public static String write(Object value, TokenStreamFactory format, ObjectWriteContext layout) {
         var text = new StringWriter();
         try (JsonGenerator out = format.createGenerator(layout, text)) {
@@ -60,7 +60,7 @@ public final class Json {
         switch (value) {
             case NodeName name -> out.writeString(name.value());
             case Enum<?> constant -> out.writeString(word(constant));
-            case Boolean truth -> out.writeBoolean(truth);
+            case Boolean flag -> out.writeBoolean(flag);
             case Double number -> out.writeNumber(number);
             case Number number -> out.writeNumber(number.longValue());
             case Record whole -> write(members(whole), out);
@@ -111,7 +111,7 @@ public final class Json {
         return members;
     }
 
-    /// The values of a type that has only a few, by their words in JSON. Empty for any other type.
+    /// Returns the constants of an enum or of [Policy] by their names in JSON. The map is empty for any other type.
     static Map<String, Object> constants(Class<?> type) {
         var constants = new LinkedHashMap<String, Object>();
         if (type == Policy.class) Policy.values().forEach(it -> constants.put(it.toString(), it));
@@ -120,7 +120,7 @@ public final class Json {
         return constants;
     }
 
-    /// `AT_RISK` as `at-risk`
+    /// Converts `AT_RISK` to `at-risk`.
     private static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

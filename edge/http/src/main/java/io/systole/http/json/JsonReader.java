@@ -14,7 +14,7 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 
-/// Reads JSON as maps, lists, texts, numbers and truths.
+/// Parses JSON into maps, lists, strings, numbers and booleans.
 public final class JsonReader {
     /// Deeper than any record, and far from what would use up the stack.
     private static final int DEEPEST = Limits.JSON_DEPTH;
@@ -31,7 +31,7 @@ public final class JsonReader {
 
     private JsonReader() {}
 
-    /// Members that are null are left out.
+    /// Parses one value. Members that are null are left out.
     public static Object read(String text) throws MalformedJson {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             Object value = value(parser, parser.nextToken());

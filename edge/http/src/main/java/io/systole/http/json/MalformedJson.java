@@ -1,6 +1,6 @@
 package io.systole.http.json;
 
-/// A text is no JSON, or not what was expected.
+/// Thrown when a text is not valid JSON, or does not have the expected structure.
 public final class MalformedJson extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -11,7 +11,7 @@ public final class MalformedJson extends Exception {
         this.reason = reason;
     }
 
-    /// What is wrong, as a sentence.
+    /// Returns what is wrong, as a sentence.
     public String reason() {
         return reason;
     }

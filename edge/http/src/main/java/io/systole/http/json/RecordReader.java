@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Makes records of JSON objects, and says what is wrong with those that do not fit.
+/// Deserializes JSON objects into records, and explains what is wrong with those that do not fit.
 ///
-/// Lists, maps, truths and optional members may be left out.
+/// Lists, maps, booleans and optional members may be left out.
 public final class RecordReader {
     private final boolean isStrict;
 

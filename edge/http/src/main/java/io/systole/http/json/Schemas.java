@@ -15,21 +15,21 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Describes records as JSON Schema, as the records themselves are written and read.
+/// Generates the JSON Schema of records for the OpenAPI description, matching how [Json] writes and [RecordReader] reads them.
 public final class Schemas {
     private final Map<String, Object> named = new TreeMap<>();
 
-    /// The description of all records that were referred to, by name.
+    /// Returns the schemas of all records that were referred to, by name.
     public Map<String, Object> named() {
         return named;
     }
 
-    /// A record that comes from outside, where much may be left out.
+    /// Returns a reference to the schema of a request body, in which lists, maps and booleans are optional, too.
     public Map<String, Object> taken(Class<?> type) {
         return reference(type, Schemas::mayBeMissing);
     }
 
-    /// A record that is sent.
+    /// Returns a reference to the schema of a response body.
     public Map<String, Object> given(Class<?> type) {
         return reference(type, Schemas::isOptional);
     }
@@ -43,7 +43,7 @@ public final class Schemas {
         return Map.of("$ref", "#/components/schemas/" + name);
     }
 
-    /// `HostStatus.Blocker` as `HostStatusBlocker`, because there are others.
+    /// Names `HostStatus.Blocker` as `HostStatusBlocker`, because simple names are not unique.
     private static String name(Class<?> type) {
         Class<?> outer = type.getEnclosingClass();
         return (outer == null ? "" : name(outer)) + type.getSimpleName();

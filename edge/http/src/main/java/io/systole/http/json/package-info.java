@@ -1,4 +1,4 @@
-/// Records as JSON, JSON as records, and the description of records for other programs.
+/// Converts records to JSON and back, and generates their JSON Schema.
 @NullMarked
 package io.systole.http.json;
 
