@@ -17,8 +17,9 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Runs the everyday commands on the example `office`, whose file is the argument: from this run the JVM learns what
-/// they need at their start. A cluster of this host is left alone.
+/// The training run for the JVM's AOT cache, made when the package is built. It runs the everyday commands on the example
+/// `office`, whose file is the argument, so that the JVM records what they load at startup. It does not touch this host's
+/// cluster.
 public final class CommandTraining {
     private static final String TYPED =
             """
@@ -41,7 +42,7 @@ public final class CommandTraining {
         askDaemon();
     }
 
-    /// With a socket of its own in place of that of `systoled`.
+    /// Exercises the client of `systoled` against a stub on a temporary socket.
     private static void askDaemon() throws IOException, InterruptedException {
         Path socket = Files.createTempDirectory("systole-practice").resolve("api.sock");
         try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -49,7 +50,7 @@ public final class CommandTraining {
             var request =
                     new OutputRequest(
                             new Query.Why("db"), false, Display.PORTABLE, AnsiColors.NONE);
-            Thread asking =
+            Thread requester =
                     Thread.ofPlatform()
                             .start(() ->
                                     new LocalServer(socket)
@@ -59,7 +60,7 @@ public final class CommandTraining {
                 client.read(ByteBuffer.allocate(4096));
                 client.write(UTF_8.encode("HTTP/1.0 200 OK\r\nContent-Length: 2\r\n\r\nok"));
             }
-            asking.join();
+            requester.join();
         } finally {
             Files.deleteIfExists(socket);
             Files.delete(socket.getParent());

@@ -27,9 +27,9 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// `systole`: what it is called with, and which command answers.
+/// The entry point of the `systole` command line: registers the subcommands and runs the one that the arguments name.
 ///
-/// Each command documents its exit codes; 64 is wrong usage everywhere, 70 a bug in Systole.
+/// Each command documents its exit codes. For all of them 64 means wrong usage, and 70 a bug in Systole.
 public final class Main implements Runnable {
     private static final Map<String, Supplier<CommandSpec>> COMMANDS = new LinkedHashMap<>();
 
@@ -52,7 +52,7 @@ public final class Main implements Runnable {
         COMMANDS.put("conformance", () -> new Conformance().command());
     }
 
-    /// For scripts of our own, and former names. The help does not list them.
+    /// Commands for Systole's own scripts, and former command names. The help does not list them.
     private static final Map<String, Supplier<CommandSpec>> INTERNAL =
             Map.of(
                     "__man",
@@ -68,7 +68,7 @@ public final class Main implements Runnable {
         System.exit(run(arguments));
     }
 
-    /// Does what the arguments say and returns the exit code.
+    /// Runs the command that the arguments name, and returns its exit code.
     public static int run(String... given) {
         String[] arguments = inOurWords(given);
         int exitCode = commandLine(arguments).execute(arguments);
@@ -90,7 +90,8 @@ public final class Main implements Runnable {
         command.commandLine().usage(command.commandLine().getOut());
     }
 
-    /// Sets up only the command that is named, where one is: all of them would take a short command a fifth longer.
+    /// Builds the parser. If the arguments name a command, only that one is set up, because setting up all would make a short
+    /// command a fifth slower.
     static CommandLine commandLine(String... arguments) {
         var line = new CommandLine(new Main().described());
         var named = arguments.length == 0 ? null : COMMANDS.get(arguments[0]);

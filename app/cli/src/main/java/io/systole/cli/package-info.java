@@ -1,6 +1,6 @@
-/// The command line `systole`: what it is called with, and which command answers.
+/// The command line program `systole`.
 ///
-/// Each command has a file of its own, in the package of its topic. `cli.render` makes what is printed.
+/// Each command has a class of its own, in the package of its topic. `cli.render` formats the output.
 @NullMarked
 package io.systole.cli;
 

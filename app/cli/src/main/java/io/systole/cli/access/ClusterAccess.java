@@ -10,38 +10,41 @@ import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 
-/// Connects a command to its cluster.
+/// Connects a command to its cluster, on this host ([LiveAccess]) or over HTTP ([RemoteAccess]). The default methods are queries
+/// that only [LiveAccess] can answer, or answers faster.
 @FunctionalInterface
 public interface ClusterAccess {
+    /// Connects to the cluster.
+    ///
     /// @throws Failure if no cluster answers
     OperatedCluster connect();
 
-    /// The output from a process that has the state already, if there is one.
+    /// Returns the output of a query from a process that already has the cluster's state, if there is one.
     default Optional<String> output(OutputRequest request) {
         return Optional.empty();
     }
 
-    /// The document, or at least its configuration. Faster than a connection.
+    /// Returns the CIB, or at least its configuration section. This can be faster than [#connect].
     default Element configured() {
         return connect().document();
     }
 
-    /// The schedulers of the hosts that are online. Only a command on a host can ask for them.
+    /// Returns the scheduler of each online host. Only a command that runs on a host can query them.
     default Reported<List<InstalledScheduler>> schedulers() {
         return new Reported.Known<>(List.of());
     }
 
-    /// Whether the controller of the DC answers, and is idle. True if it can't be asked from here.
+    /// Returns whether the DC's controller answers and is idle; true if it can't be queried from here.
     default boolean isIdle(NodeName dc) {
         return true;
     }
 
-    /// Whether `systoled` starts with this host, if that is known.
+    /// Returns whether `systoled` is enabled at boot on this host; empty if that is unknown.
     default Optional<Boolean> isRecorded() {
         return Optional.empty();
     }
 
-    /// What the fencer of this host remembers.
+    /// Returns the fencing history that this host's fencer keeps.
     default Reported<List<PastFencing>> fencings() {
         return new Reported.Known<>(List.of());
     }

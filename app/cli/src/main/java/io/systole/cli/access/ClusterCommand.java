@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/// A command that works on a cluster.
+/// The base class of commands that work on a running cluster. It adds the option `--server`, connects, and validates the names of
+/// hosts and VMs.
 public abstract class ClusterCommand extends Command {
     private final ClusterAccess access;
     private final Options common = new Options();
@@ -60,7 +61,7 @@ public abstract class ClusterCommand extends Command {
         throw new Failure(Failure.NO_INPUT, NameLookup.unknownVm(cluster.document(), name, known));
     }
 
-    /// The same for a command that takes a host after it.
+    /// Returns the VM's name if it is known, for a command that takes a host after the VM. Detects swapped arguments.
     public final String vm(
             OperatedCluster cluster, Value<String> name, Value<String> host, List<String> known) {
         String given = name.given().orElseThrow();

@@ -9,7 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 
-/// The servers whose certificates this user trusts although no authority has signed them, as `ssh` knows its hosts.
+/// Decides whether to trust a server's self-signed TLS certificate. Accepted fingerprints are kept in a file of the user, like
+/// the `known_hosts` of `ssh`.
 record KnownServers(String server) {
     private static Path file() {
         Path directory =
@@ -19,7 +20,8 @@ record KnownServers(String server) {
         return directory.resolve("systole").resolve("servers");
     }
 
-    /// Asks where it is not known yet. Without a terminal, SYSTOLE_FINGERPRINT must be set.
+    /// Returns whether the fingerprint is trusted, and prompts the user for a new one. Without a terminal, a new one must be in
+    /// `SYSTOLE_FINGERPRINT`.
     boolean isKnown(String fingerprint) {
         if (fingerprint.equalsIgnoreCase(System.getenv("SYSTOLE_FINGERPRINT"))) return true;
         try {

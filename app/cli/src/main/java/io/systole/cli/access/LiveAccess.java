@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The cluster that this host belongs to.
+/// Connects a command to the Pacemaker cluster that this host belongs to, through the local daemons and tools.
 public final class LiveAccess implements ClusterAccess {
     private static final long MOMENT = 200;
 
@@ -38,7 +38,7 @@ public final class LiveAccess implements ClusterAccess {
         var user = new LocalUser(tools);
         user.checkMaySee();
         try {
-            // Pacemaker's own scheduler ignores the policy in the document.
+            // Pacemaker's own scheduler ignores the policy in the CIB.
             boolean isStock = isStockDeciding();
             return new OperatedCluster(
                     LiveCluster.connect().guardedBy(user::checkMayChange),
@@ -51,7 +51,7 @@ public final class LiveAccess implements ClusterAccess {
 
     @Override
     public Optional<String> output(OutputRequest request) {
-        // Set by the launcher, which has asked already.
+        // Set by the launcher script if its own request to systoled has timed out.
         if (Boolean.getBoolean("systole.daemon.slow")) return Optional.empty();
         return new LocalServer(LocalServer.USUAL_SOCKET).output(request);
     }

@@ -14,7 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 
-/// The rights of who runs this command on a host. Pacemaker applies its ACLs neither to fencing nor to the changes that it reports.
+/// Enforces the access rights of the user who runs a command on a host. This is needed because Pacemaker applies its ACLs neither
+/// to fencing nor to change notifications.
 final class LocalUser {
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(2);
 
@@ -26,7 +27,7 @@ final class LocalUser {
         this.tools = tools;
     }
 
-    /// May be called often, by a long-running command.
+    /// Throws a [Failure] if the user may not see the cluster. A success is cached briefly, so calls are cheap.
     void checkMaySee() {
         if (Instant.now().isBefore(checked.plus(BETWEEN_CHECKS))) return;
         if (role() == UserRole.EXCLUDED) throw excluded();
@@ -45,7 +46,7 @@ final class LocalUser {
         return new Failure(Failure.NOT_ALLOWED, UserRole.whyNotSee(name) + " " + UserRole.REMEDY);
     }
 
-    /// The daemon knows best, because it sees the whole document.
+    /// Returns the user's role. `systoled` is queried first, because it sees the whole CIB.
     private UserRole role() {
         if (AccessRights.isSuperuser(name)) return UserRole.OPERATOR;
         try {

@@ -6,7 +6,7 @@ import io.systole.control.output.Query.KnownNames;
 import io.systole.control.output.Query.KnownNames.Kind;
 import picocli.CommandLine;
 
-/// `systole __names`: the names of hosts and VMs, a line each, for completion in a shell.
+/// `systole __names`: prints the names of hosts and VMs, one per line, for shell completion.
 public final class NamesCommand extends Command {
     private final ClusterAccess access;
     private final Value<Kind> kind =

@@ -11,15 +11,15 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
 
-/// A cluster that one of its hosts serves, or `systole dev`.
+/// Connects a command to a cluster through the HTTP API that one of its hosts, or `systole dev`, serves.
 ///
-/// Over TLS the user signs in: as the one in the URL, or SYSTOLE_USER, or else the user of this computer.
+/// Over TLS it signs in as the user in the URL, or else `SYSTOLE_USER`, or else the local user.
 ///
-/// @param server its URL, or just its name
+/// @param server the server's URL, or just its host name
 public record RemoteAccess(String server) implements ClusterAccess {
     private static final int USUAL_PORT = 7410;
 
-    /// The server to use where no option names another.
+    /// Returns the server in `SYSTOLE_SERVER`, which is used unless `--server` names another.
     public static Optional<ClusterAccess> ofEnvironment() {
         return environment("SYSTOLE_SERVER").map(RemoteAccess::new);
     }

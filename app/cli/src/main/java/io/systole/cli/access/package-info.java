@@ -1,4 +1,4 @@
-/// How a command reaches its cluster: on this host, or through the API of another one.
+/// Connects a command to its cluster: locally on this host, or through a server's HTTP API.
 @NullMarked
 package io.systole.cli.access;
 

@@ -6,17 +6,18 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/// A command of `systole`. Its options are declared as fields, in the order of its help. Its result is the exit code.
+/// The base class of all `systole` commands. A subclass declares its options as fields, in the order of its help, and returns the
+/// exit code from `call`.
 public abstract class Command implements Callable<Integer> {
     protected final Options options = new Options();
     private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
 
-    /// As picocli knows it.
+    /// Returns picocli's model of this command.
     public final CommandSpec command() {
         return command;
     }
 
-    /// To be called once, after all options are declared.
+    /// Sets the name and the help text. Call it once, after all options are declared.
     ///
     /// @param exitCodes each as `64:invalid usage`
     protected UsageMessageSpec describe(
@@ -33,7 +34,7 @@ public abstract class Command implements Callable<Integer> {
                 .footer(examples);
     }
 
-    /// Each `println` is flushed.
+    /// Returns the standard output, which is flushed after each `println`.
     public final PrintWriter out() {
         return command.commandLine().getOut();
     }

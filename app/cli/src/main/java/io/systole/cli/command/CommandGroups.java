@@ -6,7 +6,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/// The list of commands in `systole --help`, grouped by purpose.
+/// Formats the list of commands in `systole --help`, grouped by purpose.
 public final class CommandGroups {
     private record Group(String title, List<String> commands) {}
 

@@ -12,13 +12,13 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// How each command reads its arguments and reports failures.
+/// Configures picocli for all commands: how arguments are parsed, and how exceptions become messages and exit codes.
 public final class CommandLines {
     private static final int OUR_FAULT = 70;
 
     private CommandLines() {}
 
-    /// To be called after the subcommands are added.
+    /// Applies the common settings. Call it after the subcommands are added.
     public static CommandLine configure(CommandLine line) {
         line.setOut(writer(System.out));
         line.setErr(writer(System.err));
@@ -58,7 +58,7 @@ public final class CommandLines {
         if (!nearest.isEmpty()) err.println("Maybe you mean '" + nearest.getFirst() + "'.");
     }
 
-    /// The first one of the help, without its explanation.
+    /// Returns a sentence with the first example of the command's help, without its explanation.
     private static String example(CommandLine command) {
         return Stream.of(command.getCommandSpec().usageMessage().footer())
                 .findFirst()

@@ -8,14 +8,14 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `systole completion`: writes the script for completion in a shell. It describes the parent of this command.
+/// `systole completion`: prints a completion script for bash and zsh, generated from the parent command.
 public final class CompletionCommand extends Command {
     enum Shell {
         bash,
         zsh
     }
 
-    /// Arguments whose names the cluster knows, and what `systole __names` calls them.
+    /// Maps the labels of arguments that take a host or VM to the argument of `systole __names` that lists them.
     private static final Map<String, String> NAMES =
             Map.of("HOST", "hosts", "VM", "vms", "VM|HOST", "all");
 
@@ -29,7 +29,7 @@ public final class CompletionCommand extends Command {
         this("1");
     }
 
-    /// `generate-completion`, which needs no shell to be named.
+    /// Returns the hidden alias `generate-completion`, for which the shell is optional.
     public static CommandSpec byFormerName() {
         CommandSpec former = new CompletionCommand("0..1").command().name("generate-completion");
         former.usageMessage().hidden(true);
@@ -50,9 +50,9 @@ public final class CompletionCommand extends Command {
                         "  source <(systole completion zsh)      in ~/.zshrc");
     }
 
-    /// Values that a shell may complete, if there are any.
+    /// Returns the values that a shell may complete, or null if there are none.
     ///
-    /// Names of hosts and VMs are asked for when Tab is pressed. Until then the label stands for them.
+    /// Names of hosts and VMs are queried when Tab is pressed, so the label is returned as their placeholder.
     static @Nullable Iterable<String> candidates(Class<?> type, String label) {
         if (type == Policy.class) return PolicyConverter.KNOWN;
         return type == String.class && (NAMES.containsKey(label) || label.equals("FILE"))

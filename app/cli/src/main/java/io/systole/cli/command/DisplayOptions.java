@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// The options of commands that suggest fixes.
+/// The options `--tool` and `--verbose` of commands that suggest fixes. With the terminal's width they make a [Display].
 public record DisplayOptions(Options.Value<Tool> tool, BooleanSupplier isVerbose) {
     public static DisplayOptions of(Options options) {
         return new DisplayOptions(
@@ -36,7 +36,7 @@ public record DisplayOptions(Options.Value<Tool> tool, BooleanSupplier isVerbose
                 Optional.of(ZoneId.systemDefault()));
     }
 
-    /// For a command without these options.
+    /// Returns the default display, for a command without these options.
     public static Display usual() {
         return new Display(
                 Terminal.width().orElse(Display.USUAL_WIDTH),
@@ -46,7 +46,7 @@ public record DisplayOptions(Options.Value<Tool> tool, BooleanSupplier isVerbose
                 Optional.of(ZoneId.systemDefault()));
     }
 
-    /// Away from any cluster, the most common one.
+    /// Returns the installed cluster tool; if there is none, `pcs` as the most common one.
     private static Tool installed() {
         if (isInstalled("pcs")) return Tool.PCS;
         if (isInstalled("crm")) return Tool.CRMSH;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The exit codes of commands that work on a cluster, for their help.
+/// The exit codes of commands that work on a cluster, and their descriptions for the help. [Failure] has the generic codes.
 public final class ExitCodes {
     public static final int FAILED = 1;
     public static final int LIVE = 10;
@@ -14,7 +14,7 @@ public final class ExitCodes {
     public static final int MUST_STAY_ON = 13;
     public static final int UNHEALTHY = 14;
 
-    /// For commands that change nothing.
+    /// The descriptions for commands that change nothing.
     public static final List<String> QUESTION =
             List.of(
                     " 0:done",
@@ -23,10 +23,10 @@ public final class ExitCodes {
                     "69:no cluster answers on this host",
                     "77:not allowed");
 
-    /// For commands that change the cluster.
+    /// The descriptions for commands that change the cluster.
     public static final List<String> CHANGE = change();
 
-    /// For commands that report whether a host may be shut down.
+    /// The descriptions for commands that report whether a host may be shut down.
     public static final List<String> DRAIN =
             Stream.concat(
                             CHANGE.stream(),
@@ -37,7 +37,7 @@ public final class ExitCodes {
 
     private ExitCodes() {}
 
-    /// For a plan that was only to be shown.
+    /// Returns the exit code for a plan that is only shown (`--plan`).
     public static int of(ChangePlan.Verdict verdict) {
         return switch (verdict) {
             case NOTHING -> 0;
@@ -47,9 +47,9 @@ public final class ExitCodes {
         };
     }
 
-    /// For commands that change the cluster, and have their own reasons for a refusal.
+    /// Returns [#CHANGE] with the command's own description of [#BLOCKED].
     ///
-    /// @param blocked as `12:it would be a cycle`
+    /// @param blocked for example `12:it would be a cycle`
     public static List<String> change(String blocked) {
         return CHANGE.stream().map(it -> it.startsWith(BLOCKED + ":") ? blocked : it).toList();
     }

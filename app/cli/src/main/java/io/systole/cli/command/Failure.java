@@ -1,6 +1,6 @@
 package io.systole.cli.command;
 
-/// A command can't do what it was asked for: what to tell the operator, and the exit code. Never a stack trace.
+/// Ends a command with a message for the operator and an exit code. It is an expected error, so it has no stack trace.
 public final class Failure extends RuntimeException {
     /// Incorrect usage.
     public static final int USAGE = 64;
@@ -14,7 +14,7 @@ public final class Failure extends RuntimeException {
     /// I/O error occurred.
     public static final int IO = 74;
 
-    /// Still under way when the time was up.
+    /// Timed out while still in progress.
     public static final int TIMEOUT = 75;
 
     /// Only root, or a member of a group, may do this.
@@ -32,6 +32,8 @@ public final class Failure extends RuntimeException {
         this.exitCode = exitCode;
     }
 
+    /// Throws the failure for a change that the cluster has refused.
+    ///
     /// @param reason as the cluster gives it
     @SuppressWarnings("DoNotCallSuggester") // It is called for a refusal that may be absent.
     public static void refusedByCluster(String reason) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// `systole __man FOLDER`: writes the manual pages, from the definitions that `--help` uses. For the package.
+/// `systole __man FOLDER`: generates the manual pages from the definitions that `--help` uses. The package build runs it.
 public final class ManPages extends Command {
     private final Options.Value<Path> directory =
             options.unnamed("1", Path.class, "FOLDER", "Where to write them.");
@@ -91,7 +91,7 @@ public final class ManPages extends Command {
         page.append(escaped(text.strip())).append('\n');
     }
 
-    /// No line may begin with a sign that roff takes for a command.
+    /// Escapes text for roff. No line may begin with a character that starts a roff command.
     private static String escaped(String text) {
         return Arrays.stream(text.replace("\\", "\\e").replace("-", "\\-").split("\n"))
                 .map(line -> line.startsWith(".") || line.startsWith("'") ? "\\&" + line : line)

@@ -9,9 +9,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Range;
 
-/// The options of a command, in the order in which its help lists them. Each is declared where its value is kept.
+/// Declares the options and positional arguments of a command, in the order in which its help lists them. Each declaration
+/// returns a handle from which the command reads the parsed value.
 ///
-/// Without picocli's annotations, because searching for them slows down each start.
+/// It replaces picocli's annotations, because scanning for them slows down each start.
 public final class Options {
     private final List<ArgSpec> declared = new ArrayList<>();
     private int unnamed;
@@ -20,14 +21,16 @@ public final class Options {
         declared.forEach(command::add);
     }
 
+    /// Begins the declaration of an option.
+    ///
     /// @param names the short one first
     public Named named(String... names) {
         return new Named(OptionSpec.builder(names));
     }
 
-    /// What is given without a name, in the order of these calls.
+    /// Declares the next positional argument.
     ///
-    /// @param arity how many there may be, as picocli writes it
+    /// @param arity how many values it takes, in picocli's notation
     public <T> Value<T> unnamed(String arity, Class<T> type, String label, String description) {
         var spec =
                 PositionalParamSpec.builder()
@@ -43,7 +46,7 @@ public final class Options {
         return new Value<>(spec);
     }
 
-    /// All arguments without a name; at least one.
+    /// Declares a list of all positional arguments, with at least one element.
     public Values<String> unnamedList(String label, String description) {
         return unnamedList("1..*", label, description);
     }
@@ -64,7 +67,7 @@ public final class Options {
         return new Values<>(spec);
     }
 
-    /// Makes picocli print the help.
+    /// Declares `-h` and `--help`.
     public Flag help() {
         return new Named(OptionSpec.builder("-h", "--help").usageHelp(true))
                 .flag("Show this help and exit.");
@@ -76,9 +79,9 @@ public final class Options {
         return spec;
     }
 
-    /// An option of which only the names are declared so far.
+    /// A builder for an option whose names are known, but not yet its type.
     ///
-    /// A label is what the help calls the value, a description what it says about the option.
+    /// A label is the value's placeholder in the help, and a description is the option's help text.
     public final class Named {
         private final OptionSpec.Builder option;
 
@@ -86,7 +89,7 @@ public final class Options {
             this.option = option;
         }
 
-        /// Works, but is not shown in the help.
+        /// Hides the option from the help.
         public Named hidden() {
             option.hidden(true);
             return this;
@@ -96,7 +99,7 @@ public final class Options {
             return new Flag(add(option.type(boolean.class).description(description)));
         }
 
-        /// May be given several times, which is no more than once.
+        /// Declares a flag that may be repeated, to no further effect.
         public Values<Boolean> flags(String description) {
             return values(Boolean.class, "0", "", description);
         }
@@ -105,7 +108,7 @@ public final class Options {
             return value(String.class, label, description);
         }
 
-        /// May be given several times.
+        /// Declares a text option that may be repeated.
         public Values<String> texts(String label, String description) {
             return values(String.class, "1", label, description);
         }
@@ -114,15 +117,15 @@ public final class Options {
             return new Value<>(add(option.type(type).paramLabel(label).description(description)));
         }
 
-        /// The value may be left out.
-        public <T> Value<T> value(Class<T> type, String usual, String label, String description) {
-            option.arity("0..1").fallbackValue(usual);
+        /// Declares an option whose value may be omitted; it is then `fallback`.
+        public <T> Value<T> value(Class<T> type, String fallback, String label, String description) {
+            option.arity("0..1").fallbackValue(fallback);
             return value(type, label, description);
         }
 
-        /// One of a few words.
+        /// Declares an option whose value is one of a few words.
         ///
-        /// @param words what a shell may complete
+        /// @param words the candidates for shell completion
         public <T> Value<T> word(
                 Class<T> type, Iterable<String> words, String label, String description) {
             option.completionCandidates(words);
@@ -141,21 +144,21 @@ public final class Options {
         }
     }
 
-    /// Says yes where it is given.
+    /// An option without a value.
     public record Flag(ArgSpec option) {
         public boolean isGiven() {
             return Boolean.TRUE.equals(option.getValue());
         }
     }
 
-    /// Has one value where it is given; where it is given again, the last one.
+    /// An option or argument with one value. If it is repeated, the last value counts.
     public record Value<T>(ArgSpec option) {
         public Optional<T> given() {
             return Optional.ofNullable(option.getValue());
         }
     }
 
-    /// Has a value for each time it is given.
+    /// An option or argument with a value for each occurrence.
     public record Values<T>(ArgSpec option) {
         public List<T> given() {
             List<T> given = option.getValue();

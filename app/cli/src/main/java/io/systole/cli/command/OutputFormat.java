@@ -5,10 +5,10 @@ import io.systole.cli.render.Yaml;
 import io.systole.http.json.Json;
 import java.util.function.Supplier;
 
-/// The output format.
+/// The output formats of a command: text for people, or JSON or YAML for programs.
 public enum OutputFormat {
     table,
-    /// Another word for `table`.
+    /// An alias of `table`.
     text,
     json,
     yaml;
@@ -19,12 +19,12 @@ public enum OutputFormat {
             return option.given().orElse(table);
         }
 
-        /// Whether a program reads the output.
+        /// Returns whether the format is JSON or YAML.
         public boolean isData() {
             return given() == json || given() == yaml;
         }
 
-        /// Writes the data for a program, or the text for people.
+        /// Returns the data as JSON or YAML, or the text, depending on the format.
         public String render(Supplier<?> data, Supplier<String> text) {
             return switch (given()) {
                 case table, OutputFormat.text -> text.get();
@@ -33,7 +33,7 @@ public enum OutputFormat {
             };
         }
 
-        /// For people, this writes nothing.
+        /// Returns the data as JSON or YAML, or an empty string if the format is text.
         public String render(Supplier<?> data) {
             return render(data, () -> "");
         }

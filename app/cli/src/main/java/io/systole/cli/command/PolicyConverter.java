@@ -7,9 +7,9 @@ import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Reads a policy's name.
+/// Converts a command-line argument to a scheduling policy, and suggests a name if it is unknown.
 public final class PolicyConverter implements ITypeConverter<Policy> {
-    /// The words there are.
+    /// The names of all policies.
     public static final List<String> KNOWN =
             Policy.values().stream().map(Policy::toString).toList();
 

@@ -5,12 +5,12 @@ import java.io.Writer;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
-/// One line that is drawn over and over, and erased at the end.
+/// A one-line progress bar that is redrawn in place, and erased when it is closed.
 public record ProgressBar(PrintWriter screen, BooleanSupplier isShown) implements AutoCloseable {
 
     private static final int WIDTH = 30;
 
-    /// Shown only on a terminal, and only when the work has taken a second.
+    /// Returns a bar that appears only on a terminal, and only after one second.
     public static ProgressBar onTerminal() {
         Instant from = Instant.now().plusSeconds(1);
         return new ProgressBar(

@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
-/// What the terminal looks like that this program was started in.
+/// Queries the size of the terminal in which this program runs, and prompts its user.
 public final class Terminal {
     private static final int USUAL_HEIGHT = 24;
 
     private Terminal() {}
 
-    /// Whether the output goes to a terminal, not to a file or another program.
+    /// Returns whether the output goes to a terminal, not to a file or a pipe.
     public static boolean isThere() {
         return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     }
@@ -24,14 +24,14 @@ public final class Terminal {
         return ask(question + " [y/N] ").strip().toLowerCase(Locale.ROOT).startsWith("y");
     }
 
-    /// The typed line; empty without a terminal.
+    /// Prompts for a line; returns an empty string without a terminal.
     public static String ask(String question) {
         return Optional.ofNullable(System.console())
                 .map(console -> console.readLine("%s", question))
                 .orElse("");
     }
 
-    /// The typed password; empty without a terminal.
+    /// Prompts for a password; returns an empty string without a terminal.
     public static String askSecretly(String question) {
         return Optional.ofNullable(System.console())
                 .map(console -> console.readPassword("%s", question))
@@ -39,7 +39,7 @@ public final class Terminal {
                 .orElse("");
     }
 
-    /// Also when the program is interrupted.
+    /// Prints the text when the program exits, even if it is interrupted.
     public static void writeAtTheEnd(String text) {
         Runtime.getRuntime()
                 .addShutdownHook(
@@ -49,7 +49,7 @@ public final class Terminal {
                         }));
     }
 
-    /// Its height, asked again every other second, because it may be resized.
+    /// Returns a supplier of the terminal's height, which is queried every two seconds because it may be resized.
     public static IntSupplier presentHeight() {
         return new IntSupplier() {
             private long asked = Long.MIN_VALUE;
@@ -69,7 +69,7 @@ public final class Terminal {
         return Math.max(USUAL_HEIGHT / 2, size(0).orElse(USUAL_HEIGHT));
     }
 
-    /// An exported `COLUMNS`, or the terminal's; empty if the output goes elsewhere.
+    /// Returns an exported `COLUMNS`, or else the terminal's width; empty if there is neither.
     public static Optional<Integer> width() {
         return Optional.ofNullable(System.getenv("COLUMNS"))
                 .filter(it -> it.matches("\\d{1,6}"))

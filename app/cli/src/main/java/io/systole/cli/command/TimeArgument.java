@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A moment as people write it: `90m`, `12h` or `7d` from now, or a date with or without a time.
+/// Parses a point in time from the command line: `90m`, `12h` or `7d` relative to now, or a date with or without a time.
 public final class TimeArgument {
     private static final Pattern DISTANCE = Pattern.compile("(\\d{1,6})([mhd])");
 

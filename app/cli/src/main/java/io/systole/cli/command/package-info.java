@@ -1,4 +1,4 @@
-/// What all commands share: options, exit codes, failures, the terminal, completion and manual pages.
+/// Code that all commands share: options, exit codes, failures, the terminal, completion and manual pages.
 @NullMarked
 package io.systole.cli.command;
 

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A directory of recorded cases: `xml`, `exp`, `dot`, `scores` and `summary` with a file per case, and optionally
-/// `cases.tsv`. Pacemaker's `cts/scheduler` is one.
+/// A directory of recorded scheduler test cases, such as Pacemaker's `cts/scheduler`. It has the subdirectories `xml`, `exp`,
+/// `dot`, `scores` and `summary` with a file per case, and optionally `cases.tsv`.
 public record CaseDirectory(Path path) {
     private static final String INPUT_SUFFIX = ".xml";
     private static final String TIME_NOTICE = "Setting effective cluster time: ";
 
-    /// The cases that `cases.tsv` lists; without that file, one for each `xml/NAME.xml`, sorted by name.
+    /// Returns the cases that `cases.tsv` lists; without that file, one for each `xml/NAME.xml`, sorted by name.
     ///
     /// @throws IOException if the list or the directory can't be read
     public List<RecordedCase> cases() throws IOException {
@@ -51,18 +51,18 @@ public record CaseDirectory(Path path) {
         return path.resolve("xml");
     }
 
-    Path document(RecordedCase of) {
-        return inputs().resolve(of.name() + INPUT_SUFFIX);
+    Path document(RecordedCase testCase) {
+        return inputs().resolve(testCase.name() + INPUT_SUFFIX);
     }
 
-    Path expected(RecordedCase of, RecordedText kind) {
-        return file(path, of, kind);
+    Path expected(RecordedCase testCase, RecordedText kind) {
+        return file(path, testCase, kind);
     }
 
-    /// The value of `-t` with which the expected summary was recorded, if any.
-    Optional<String> recordedTime(RecordedCase of) {
+    /// Returns the value of `-t` with which the expected summary was recorded, if any.
+    Optional<String> recordedTime(RecordedCase testCase) {
         try {
-            return Files.readAllLines(expected(of, RecordedText.SUMMARY)).stream()
+            return Files.readAllLines(expected(testCase, RecordedText.SUMMARY)).stream()
                     .filter(line -> line.startsWith(TIME_NOTICE))
                     .map(line -> line.substring(TIME_NOTICE.length()).strip())
                     .findFirst();
@@ -72,14 +72,14 @@ public record CaseDirectory(Path path) {
         }
     }
 
-    private static Path file(Path directory, RecordedCase of, RecordedText kind) {
-        return directory.resolve(kind.extension()).resolve(of.name() + "." + kind.extension());
+    private static Path file(Path directory, RecordedCase testCase, RecordedText kind) {
+        return directory.resolve(kind.extension()).resolve(testCase.name() + "." + kind.extension());
     }
 
-    /// Keeps the texts of a case in a directory of the same layout; what is not there this time is removed.
-    static void write(Path directory, RecordedCase of, Map<RecordedText, String> texts) {
+    /// Saves the outputs of a case in a directory of the same layout, and deletes the files of outputs that are absent.
+    static void write(Path directory, RecordedCase testCase, Map<RecordedText, String> texts) {
         for (RecordedText kind : RecordedText.values()) {
-            Path file = file(directory, of, kind);
+            Path file = file(directory, testCase, kind);
             String text = texts.get(kind);
             try {
                 Files.createDirectories(file.getParent());

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What became of one case.
+/// The result of one conformance case: which of Systole's outputs match those recorded from Pacemaker.
 ///
-/// @param equivalent the texts in which a user notices no difference
-/// @param strict     the texts that are the same to the letter
-/// @param failure    why texts could not be compared: the input or an expected file is missing or invalid
+/// @param equivalent the outputs in which a user notices no difference
+/// @param strict     the outputs that are identical, apart from white space
+/// @param failure    why outputs could not be compared: the input or an expected file is missing or invalid
 public record CaseResult(
         RecordedCase about,
         Set<RecordedText> equivalent,

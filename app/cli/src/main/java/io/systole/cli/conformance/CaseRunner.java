@@ -29,28 +29,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Plays one case, as the recorded ones were played: once for the summary, once for graph, picture and scores.
-/// They were decided by the newest Pacemaker, whichever their documents name.
+/// Simulates the CIB of one conformance case, and renders the summary, transition graph, dot graph and scores. It assumes the
+/// newest Pacemaker, whichever version the CIB names, because that one recorded the expected outputs.
 public record CaseRunner(Policy policy, Instant present) {
 
-    /// What came out, or why nothing did.
+    /// The outputs of a case, or the reason why there are none.
     public sealed interface Outcome {
         record Texts(Map<RecordedText, String> texts) implements Outcome {}
 
         record Nothing(String reason) implements Outcome {}
     }
 
-    /// Whatever goes wrong is the outcome of this case, and no business of the others.
+    /// Runs one case. An exception becomes its outcome, so that it does not affect other cases.
     @SuppressWarnings("CatchAndPrintStackTrace")
-    public Outcome play(Path document, List<String> arguments) {
+    public Outcome play(Path cibFile, List<String> arguments) {
         var time = time(arguments);
         if (time.isEmpty()) {
             return new Outcome.Nothing(
                     "cases.tsv: can't use the arguments '%s'; only -t with an ISO 8601 date is supported"
                             .formatted(String.join(" ", arguments)));
         }
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(document))) {
-            return switch (CibReader.read(in, document.getFileName().toString())) {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(cibFile))) {
+            return switch (CibReader.read(in, cibFile.getFileName().toString())) {
                 case ReadResult.Refused(var problems) ->
                         new Outcome.Nothing(
                                 problems.stream()
@@ -63,18 +63,18 @@ public record CaseRunner(Policy policy, Instant present) {
                                         time.get()));
             };
         } catch (IOException failure) {
-            return new Outcome.Nothing(FileProblem.describe(document, failure));
+            return new Outcome.Nothing(FileProblem.describe(cibFile, failure));
         } catch (RuntimeException | StackOverflowError failure) {
             return new Outcome.Nothing(reason(failure));
         }
     }
 
-    /// The four answers to one document.
+    /// Returns the four outputs for one CIB.
     public Map<RecordedText, String> texts(Cib cib, EffectiveTime time) {
-        var question =
+        var request =
                 new SimulationRequest(
                         cib, Depth.EXECUTION, time, List.of(), List.of(), policy, present);
-        return texts(Simulation.play(question));
+        return texts(Simulation.play(request));
     }
 
     private static Map<RecordedText, String> texts(SimulationReport report) {

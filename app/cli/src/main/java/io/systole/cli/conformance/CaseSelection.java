@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The cases that a command line asks for. Each method throws a [Failure] if what it is given is wrong.
+/// The recorded cases that `systole conformance` is to run. Each method throws a [Failure] for an invalid argument.
 record CaseSelection(List<RecordedCase> cases) {
     private static final String NEXT_STEP =
             "Pass the directory cts/scheduler of Pacemaker's repository, or one with the same layout.";
@@ -51,7 +51,7 @@ record CaseSelection(List<RecordedCase> cases) {
                 .anyMatch(kind -> Files.isDirectory(directory.resolve(kind.extension())));
     }
 
-    /// Names the right directory if it is near: below the repository's top or `cts`, or above `xml`.
+    /// Returns a failure that suggests the right directory if it is near: below the repository's top or `cts`, or above `xml`.
     private static Failure noCases(CaseDirectory dir, String cause) {
         Path path = dir.path();
         String nextStep =

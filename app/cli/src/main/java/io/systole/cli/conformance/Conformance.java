@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// `systole conformance DIR`: how many of the recorded cases in a directory we answer alike.
+/// `systole conformance DIR`: runs Pacemaker's recorded scheduler tests, and counts those in which Systole's output matches.
 ///
 /// Exit codes: 0 all are equivalent; 1 some differ; 64 wrong usage; 66 no cases in the directory; 74 `--out` is not writable.
 public final class Conformance extends Command {
@@ -85,54 +85,54 @@ public final class Conformance extends Command {
         var selection = CaseSelection.allOf(dir);
         for (String setting : times.given()) selection = selection.withTime(setting, present);
         var cases = only.given().map(selection::only).orElse(selection).cases();
-        var verdicts =
+        var results =
                 new ConformanceRun(
                                 dir, policy.given().orElse(Policy.PACEMAKER), present, out.given())
                         .judge(cases);
-        report(verdicts, dir);
-        return verdicts.stream().allMatch(CaseResult::passes) ? 0 : 1;
+        report(results, dir);
+        return results.stream().allMatch(CaseResult::passes) ? 0 : 1;
     }
 
-    private void report(List<CaseResult> verdicts, CaseDirectory dir) {
-        int all = verdicts.size();
+    private void report(List<CaseResult> results, CaseDirectory dir) {
+        int all = results.size();
         out().println("%-10s %12s %12s   of %d".formatted("kind", "equivalent", "strict", all));
         for (RecordedText kind : RecordedText.values()) {
-            long equivalent = count(verdicts, verdict -> verdict.equivalent().contains(kind));
-            long strict = count(verdicts, verdict -> verdict.strict().contains(kind));
+            long equivalent = count(results, result -> result.equivalent().contains(kind));
+            long strict = count(results, result -> result.strict().contains(kind));
             out().println("%-10s %12d %12d".formatted(kind, equivalent, strict));
         }
-        long passed = count(verdicts, CaseResult::passes);
+        long passed = count(results, CaseResult::passes);
         out().println(
                         "%-10s %12d %12d"
                                 .formatted(
                                         "all",
                                         passed,
-                                        count(verdicts, CaseResult::passesStrictly)));
+                                        count(results, CaseResult::passesStrictly)));
         if (list.isGiven() || !dir.hasList())
-            verdicts.stream()
-                    .filter(verdict -> !verdict.passes())
-                    .forEach(verdict -> reportDifference(verdict, dir));
+            results.stream()
+                    .filter(result -> !result.passes())
+                    .forEach(result -> reportDifference(result, dir));
         out().println(passed + " passed, " + (all - passed) + " failed");
     }
 
-    private void reportDifference(CaseResult verdict, CaseDirectory dir) {
+    private void reportDifference(CaseResult result, CaseDirectory dir) {
         String kinds =
-                verdict.differing().stream()
+                result.differing().stream()
                         .map(RecordedText::toString)
                         .collect(Collectors.joining(", "));
-        out().println("differs: " + verdict.about().name() + " (" + kinds + ")");
-        verdict.failure()
+        out().println("differs: " + result.about().name() + " (" + kinds + ")");
+        result.failure()
                 .ifPresent(reason -> out().println("  " + reason.lines().findFirst().orElse("")));
-        RecordedCase about = verdict.about();
-        dir.recordedTime(about)
-                .filter(time -> !about.arguments().contains(time))
+        RecordedCase testCase = result.about();
+        dir.recordedTime(testCase)
+                .filter(time -> !testCase.arguments().contains(time))
                 .map(time ->
-                        "  recorded at a fixed time; add -t '%s=%s'".formatted(about.name(), time))
+                        "  recorded at a fixed time; add -t '%s=%s'".formatted(testCase.name(), time))
                 .ifPresent(out()::println);
     }
 
-    private static long count(List<CaseResult> verdicts, Predicate<CaseResult> wanted) {
-        return verdicts.stream().filter(wanted).count();
+    private static long count(List<CaseResult> results, Predicate<CaseResult> wanted) {
+        return results.stream().filter(wanted).count();
     }
 
     private Path directory() {

@@ -16,13 +16,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Plays cases, as many at once as there are processors, and judges each.
+/// Runs conformance cases in parallel, one per processor, and compares their outputs with the recorded ones.
 public final class ConformanceRun {
     private final CaseDirectory directory;
     private final CaseRunner player;
     private final Optional<Path> out;
 
-    /// @param out where to keep what came out
+    /// @param out the directory in which to save Systole's outputs
     public ConformanceRun(
             CaseDirectory directory, Policy policy, Instant present, Optional<Path> out) {
         this.directory = directory;
@@ -30,15 +30,15 @@ public final class ConformanceRun {
         this.out = out;
     }
 
-    /// The verdicts, in the order of the cases.
+    /// Returns the results, in the order of the cases.
     public List<CaseResult> judge(List<RecordedCase> cases) {
         try (var workers =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
             var futures = new ArrayList<Future<CaseResult>>();
             for (RecordedCase next : cases) futures.add(workers.submit(() -> judge(next)));
-            var verdicts = new ArrayList<CaseResult>();
-            for (var future : futures) verdicts.add(result(future));
-            return verdicts;
+            var results = new ArrayList<CaseResult>();
+            for (var future : futures) results.add(result(future));
+            return results;
         }
     }
 
@@ -54,12 +54,12 @@ public final class ConformanceRun {
         }
     }
 
-    private CaseResult judge(RecordedCase about) {
-        return switch (player.play(directory.document(about), about.arguments())) {
+    private CaseResult judge(RecordedCase testCase) {
+        return switch (player.play(directory.document(testCase), testCase.arguments())) {
             case CaseRunner.Outcome.Nothing(var reason) -> {
-                out.ifPresent(path -> CaseDirectory.write(path, about, Map.of()));
+                out.ifPresent(path -> CaseDirectory.write(path, testCase, Map.of()));
                 yield new CaseResult(
-                        about,
+                        testCase,
                         EnumSet.noneOf(RecordedText.class),
                         EnumSet.noneOf(RecordedText.class),
                         Optional.of(reason));
@@ -67,19 +67,19 @@ public final class ConformanceRun {
             case CaseRunner.Outcome.Texts(var texts) -> {
                 // Compared first, or a case would match itself if `out` is the directory of the
                 // cases.
-                var result = compare(about, texts);
-                out.ifPresent(path -> CaseDirectory.write(path, about, texts));
+                var result = compare(testCase, texts);
+                out.ifPresent(path -> CaseDirectory.write(path, testCase, texts));
                 yield result;
             }
         };
     }
 
-    private CaseResult compare(RecordedCase about, Map<RecordedText, String> texts) {
+    private CaseResult compare(RecordedCase testCase, Map<RecordedText, String> texts) {
         var equivalent = EnumSet.noneOf(RecordedText.class);
         var strict = EnumSet.noneOf(RecordedText.class);
         var problems = new ArrayList<String>();
         for (RecordedText kind : RecordedText.values()) {
-            Path file = directory.expected(about, kind);
+            Path file = directory.expected(testCase, kind);
             try {
                 String expected = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
                 String actual = texts.get(kind);
@@ -92,6 +92,6 @@ public final class ConformanceRun {
         }
         Optional<String> failure =
                 problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
-        return new CaseResult(about, equivalent, strict, failure);
+        return new CaseResult(testCase, equivalent, strict, failure);
     }
 }

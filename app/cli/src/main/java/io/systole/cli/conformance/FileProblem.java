@@ -10,11 +10,11 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/// Why a file can't be read or written, without the names of Java's exceptions.
+/// Describes why a file can't be read or written, without the names of Java's exceptions.
 final class FileProblem {
     private FileProblem() {}
 
-    /// `exp/web.exp: no such file`
+    /// Returns a message such as `exp/web.exp: no such file`.
     static String describe(Path file, IOException failure) {
         String cause =
                 switch (failure) {

@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// What a transition graph says, apart from its numbers and its order: steps are named by what they do.
+/// Compares transition graphs in XML regardless of their ids and order. A graph is reduced to a multiset of statements, in which
+/// each step is named by what it does.
 final class GraphContent {
     private static final Set<String> NUMBERED = Set.of("rsc_op", "pseudo_event", "crm_event");
 
@@ -26,7 +27,7 @@ final class GraphContent {
         return content.isPresent() && content.equals(read(actual));
     }
 
-    /// All it says; nothing if it cannot be read.
+    /// Returns the graph's statements; none if it can't be parsed.
     static Set<String> statements(String graph) {
         return read(graph).map(Map::keySet).orElse(Set.of());
     }

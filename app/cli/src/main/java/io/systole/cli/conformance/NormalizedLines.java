@@ -3,7 +3,7 @@ package io.systole.cli.conformance;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Lines without their white space, and none that are empty: all that counts in a comparison.
+/// Normalizes a text for comparison: splits it into lines, removes all white space, and drops empty lines.
 final class NormalizedLines {
     private NormalizedLines() {}
 

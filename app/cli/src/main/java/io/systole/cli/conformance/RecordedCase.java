@@ -3,7 +3,7 @@ package io.systole.cli.conformance;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// One recorded case.
+/// One of Pacemaker's recorded scheduler tests, which `systole conformance` runs.
 ///
 /// @param arguments further command line arguments, as a shell would split them
 public record RecordedCase(String name, List<String> arguments) {
@@ -20,7 +20,7 @@ public record RecordedCase(String name, List<String> arguments) {
         return new RecordedCase(columns[0], columns.length > 4 ? words(columns[4]) : List.of());
     }
 
-    /// Splits at blanks, save between quotation marks.
+    /// Splits at spaces, except inside quotes.
     private static List<String> words(String text) {
         return WORD.matcher(text)
                 .results()

@@ -1,6 +1,6 @@
 package io.systole.cli.conformance;
 
-/// The four texts of a case.
+/// The four outputs that are recorded for each conformance case.
 public enum RecordedText {
     SUMMARY("summary", "summary"),
     GRAPH("graph", "exp"),
@@ -15,7 +15,7 @@ public enum RecordedText {
         this.extension = extension;
     }
 
-    /// The directory it is kept in, and how its files end.
+    /// Returns the extension of its files, which is also the name of their directory.
     String extension() {
         return extension;
     }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/// Two verdicts on two texts of a kind.
+/// Compares an output of Systole with the one recorded from Pacemaker, at two levels of strictness.
 ///
 /// *Equivalent*: everything a user can notice is the same. *Strict*: order, ids and repetitions are the same as well;
 /// white space never counts.
@@ -29,7 +29,7 @@ public final class TextComparison {
         };
     }
 
-    /// What one text says and the other doesn't.
+    /// Returns the lines or graph statements of `in` that `from` lacks.
     public static Set<String> missing(RecordedText kind, String from, String in) {
         var missing = new TreeSet<>(statements(kind, in));
         missing.removeAll(statements(kind, from));
@@ -53,7 +53,7 @@ public final class TextComparison {
         };
     }
 
-    /// Without what every version of the scheduler writes differently.
+    /// Removes the attributes that differ between versions of the scheduler.
     private static String clean(String graph) {
         return BATCH_LIMIT.matcher(FEATURE_SET.matcher(graph).replaceAll("")).replaceAll("");
     }
@@ -64,7 +64,7 @@ public final class TextComparison {
         return String.join("\n", lines);
     }
 
-    /// First and last line stay, those between are sorted, without duplicates.
+    /// Sorts the lines of a dot graph and removes duplicates. The first and the last line stay in place.
     private static String sortedPicture(String text) {
         var lines = text.lines().filter(line -> !line.isBlank()).toList();
         if (lines.size() <= 2) return text;
@@ -77,8 +77,7 @@ public final class TextComparison {
 
     private record Section(String title, List<String> lines) {}
 
-    /// The chapters of a summary. In which order steps are carried out that do not wait for one another is no
-    /// difference.
+    /// Splits a summary into its sections. The executed steps are sorted, because the order of independent steps does not count.
     private static List<Section> sections(String text) {
         var sections = new ArrayList<Section>();
         var current = new Section("", new ArrayList<>());

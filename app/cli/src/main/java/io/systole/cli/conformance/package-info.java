@@ -1,6 +1,6 @@
-/// Compares our answers with recorded ones: plays the cases of a directory and counts what is the same.
+/// `systole conformance`: runs the recorded test cases of a directory, and compares Systole's outputs with Pacemaker's.
 ///
-/// Reads and writes files below the directories it is given; knows how the recorded texts were normalised.
+/// It reads and writes files below the given directories, and knows how the recorded outputs were normalized.
 @NullMarked
 package io.systole.cli.conformance;
 

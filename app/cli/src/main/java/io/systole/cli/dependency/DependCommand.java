@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 
-/// `systole depend`: adds, removes and lists dependencies.
+/// `systole depend`: adds, removes and lists dependencies between VMs.
 public final class DependCommand extends ClusterCommand {
     private final Value<String> resource =
             options.unnamed("0..1", String.class, "VM", "The VM that needs another.");

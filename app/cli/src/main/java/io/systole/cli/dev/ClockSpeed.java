@@ -2,15 +2,15 @@ package io.systole.cli.dev;
 
 import java.time.Duration;
 
-/// How fast simulated time passes, seen from outside.
+/// How fast the simulated time of `systole dev` passes, relative to real time.
 public sealed interface ClockSpeed {
-    /// So many simulated seconds in a real one.
+    /// Time passes at `factor` simulated seconds per real second.
     record Times(int factor) implements ClockSpeed {
         Duration of(Duration real) {
             return real.multipliedBy(factor);
         }
     }
 
-    /// Nobody waits for anything.
+    /// The simulation runs as fast as it can.
     record Max() implements ClockSpeed {}
 }

@@ -18,9 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/// `systole dev`: a whole cluster in one process, to learn, to rehearse, to demonstrate.
+/// `systole dev`: runs a simulated cluster in this process, for learning, practice and demonstrations.
 ///
-/// The only clock of the rehearsal is here: how long a simulated second lasts.
+/// This class gives the simulation its real clock and its speed.
 public final class Dev extends Command {
     private static final String USUAL_PORT = "7410";
 
@@ -105,8 +105,8 @@ public final class Dev extends Command {
     @Override
     public Integer call() throws InterruptedException {
         boolean isServed = serve.given().isPresent();
-        boolean isConversation = interactive.isGiven() || isServed;
-        if (isConversation && layout.isData())
+        boolean isInteractive = interactive.isGiven() || isServed;
+        if (isInteractive && layout.isData())
             throw new Failure(
                     Failure.USAGE,
                     (isServed ? "--serve" : "--interactive") + " has no JSON or YAML output.");
@@ -118,9 +118,9 @@ public final class Dev extends Command {
         MaintenanceSummary result =
                 isServed
                         ? serve(session, serve.given().get())
-                        : isConversation ? converse(session) : session.play(view());
+                        : isInteractive ? converse(session) : session.play(view());
         print(layout.render(result::data, () -> String.join("\n", result.table()) + "\n"));
-        if (!isConversation && !layout.isData() && Terminal.isThere())
+        if (!isInteractive && !layout.isData() && Terminal.isThere())
             out().println(
                             "To work with it in a browser: systole dev --serve, then open http://127.0.0.1:"
                                     + USUAL_PORT);
@@ -210,7 +210,7 @@ public final class Dev extends Command {
             for (String line = in.readLine(); line != null; line = in.readLine())
                 keyboard.typed(line);
         } catch (IOException _) {
-            // The other side has hung up, which is the end of the input as well.
+            // A broken input counts as the end of the input.
         }
         if (serve.given().isEmpty()) keyboard.closed();
     }

@@ -16,13 +16,13 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 
-/// The document that `systole dev` plays: an example, or a file.
+/// Loads the CIB that `systole dev` simulates: a bundled example, or a file.
 record DevCib(Dev options) {
     String title() {
         return options.file.given().orElseGet(() -> example().title());
     }
 
-    /// The document, with the policy that was asked for.
+    /// Returns the CIB, with the policy of `--policy` if that is given.
     Element read() {
         if (options.file.given().isPresent() && options.example.given().isPresent())
             throw new Failure(Failure.USAGE, "Use either --cib or --example.");

@@ -26,7 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/// A rehearsed cluster with its operator: reports events, and makes the changes that are due after a request.
+/// The simulated cluster of `systole dev`. It records events, and makes the automatic changes: those that are due after a
+/// request, the reboots of a maintenance run, and load balancing.
 final class DevCluster {
     private static final Duration SOON = Duration.ofMinutes(5);
 
@@ -50,12 +51,12 @@ final class DevCluster {
         operated.announce(sentence);
     }
 
-    /// The same cluster, for operator requests.
+    /// Returns the cluster as operator requests use it.
     OperatedCluster operated() {
         return operated;
     }
 
-    /// The hosts, and what really runs there.
+    /// Returns the simulation itself: the hosts, and what really runs on them.
     SimulatedCluster cluster() {
         return cluster;
     }
@@ -64,7 +65,7 @@ final class DevCluster {
         return faults;
     }
 
-    /// All events after the first `known` ones.
+    /// Returns all events after the first `known` ones.
     List<Event> eventsAfter(int known) {
         return operated.eventsAfter(known);
     }
@@ -79,7 +80,7 @@ final class DevCluster {
         return cluster.nextEvent();
     }
 
-    /// Goes to the next thing that happens.
+    /// Advances to the next event.
     void step() {
         cluster.step();
         followUp();
@@ -138,7 +139,7 @@ final class DevCluster {
         return true;
     }
 
-    // ---- What the operator wants and sees.
+    // ---- Requests and queries.
 
     ClusterReply change(UnaryOperator<Element> request) {
         return operated.change(request);
@@ -148,12 +149,12 @@ final class DevCluster {
         return operated.view();
     }
 
-    /// Why the resource is where it is, or where it would go from here.
+    /// Explains why the resource runs where it does, or where it would go.
     String why(String resource) {
         return WhyText.render(PlacementExplainer.why(operated.snapshot(), resource));
     }
 
-    /// Nothing will happen soon by itself.
+    /// Returns whether the cluster is idle, and will not act soon on its own.
     boolean isAtRest() {
         return cluster.isIdle()
                 && view().isSettled()
@@ -164,12 +165,13 @@ final class DevCluster {
                         || cluster.recheck().filter(now().plus(SOON)::isAfter).isEmpty());
     }
 
-    /// Their reports are renewed before the scheduler's next look.
+    /// Returns whether there are stray guests and no retry is pending. Their reports are renewed before the scheduler's next
+    /// recheck.
     private boolean hasOnlyStrays() {
         return !view().awaitsRetry() && !view().snapshot().observe().strays().isEmpty();
     }
 
-    /// Then the cluster tries to reconnect forever.
+    /// Returns whether a remote node is broken, in which case the cluster tries to reconnect forever.
     private boolean isRemoteNodeBroken() {
         return cluster.hosts().stream()
                 .anyMatch(it -> it.isBroken() && CibValues.isRemote(cluster.document(), it.name()));

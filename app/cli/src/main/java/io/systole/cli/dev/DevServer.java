@@ -10,9 +10,10 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/// The server of a simulated cluster.
+/// Serves the API and the web UI for the simulated cluster of `systole dev --serve`, on the loopback interface.
 public final class DevServer implements AutoCloseable {
-    /// It reports each change, as a conversation does anyway. A logger without references is discarded, with its level.
+    /// Limited to warnings, because the interactive session reports each change already. The field keeps the logger and its level
+    /// from being garbage-collected.
     private static final Logger LOG = Logger.getLogger("io.systole.http");
 
     private final SharedCluster cluster;
@@ -21,16 +22,16 @@ public final class DevServer implements AutoCloseable {
     DevServer(SharedCluster cluster, String title, int port) {
         this.cluster = cluster;
         LOG.setLevel(Level.WARNING);
-        var past = new RecentCibs();
-        past.add(cluster.document(), cluster.instant());
-        cluster.watch(document -> past.add(document, cluster.instant()));
+        var recentCibs = new RecentCibs();
+        recentCibs.add(cluster.document(), cluster.instant());
+        cluster.watch(document -> recentCibs.add(document, cluster.instant()));
         server =
                 ApiServer.start(
                         new ServedCluster(
                                 cluster,
                                 cluster,
                                 named -> named.orElse(Policy.CONTINUITY),
-                                past,
+                                recentCibs,
                                 title,
                                 Optional::empty),
                         List.of(new Listener.Loopback(port)),

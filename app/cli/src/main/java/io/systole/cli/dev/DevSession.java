@@ -11,7 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 
-/// One run of `systole dev`.
+/// One run of `systole dev`: creates the simulated cluster, and runs the maintenance demo or an interactive session on it.
 public final class DevSession {
     public static final String PROMPT = "systole> ";
 
@@ -20,13 +20,13 @@ public final class DevSession {
     private final ClockSpeed pace;
     private Clock clock;
 
-    /// Lets real time pass.
+    /// Sleeps in real time, which paces the simulation.
     @FunctionalInterface
     public interface Clock {
         void pause(Duration real) throws InterruptedException;
     }
 
-    /// @param document the configuration to play; its status is dropped
+    /// @param document the CIB to simulate; its status is dropped
     public DevSession(Element document, String title, ClockSpeed pace, long seed, Clock clock) {
         this.dev = new DevCluster(document, seed);
         this.title = title;
@@ -34,19 +34,19 @@ public final class DevSession {
         this.clock = clock;
     }
 
-    /// Empties and refills every host in turn.
+    /// Runs the demo, which drains and refills every host in turn.
     MaintenanceSummary play(View view) throws InterruptedException {
         return MaintenanceSummary.of(dev, new Playback(dev, view, pace, clock).play());
     }
 
-    /// Serves the API and the web page of the cluster while this thread lets its time pass.
+    /// Serves the API and the web UI of the cluster while this thread advances its time.
     public DevServer serve(int port) {
         var shared = new SharedCluster(dev.cluster(), clock);
         clock = shared;
         return new DevServer(shared, title, port);
     }
 
-    /// Lines that have been typed; filled by another thread.
+    /// A queue of typed lines, which another thread fills.
     public static final class Keyboard {
         private final BlockingQueue<Input> lines = new LinkedBlockingQueue<>();
 
@@ -64,7 +64,7 @@ public final class DevSession {
         }
     }
 
-    /// Does what is typed.
+    /// Runs an interactive session that executes the typed lines.
     ///
     /// @param isScript the lines come from a file, not from a person
     public MaintenanceSummary converse(Keyboard keyboard, boolean isScript, Consumer<String> output)
@@ -73,7 +73,7 @@ public final class DevSession {
         return MaintenanceSummary.of(dev, new InteractiveSession(dev, partner, pace, clock).run());
     }
 
-    /// The words that a command can consist of.
+    /// Returns the names of commands, hosts and resources, for tab completion.
     public List<String> words() {
         var words = new ArrayList<>(new Interpreter(dev, AnsiColors.NONE).words());
         dev.cluster().hosts().forEach(host -> words.add(host.name().value()));
@@ -81,7 +81,7 @@ public final class DevSession {
         return words;
     }
 
-    /// The document as it is now, with its status.
+    /// Returns the current CIB as XML, with its status.
     public String document() {
         return CibWriter.write(dev.cluster().document());
     }

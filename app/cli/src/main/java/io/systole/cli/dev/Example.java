@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// A document that comes with Systole.
+/// The example CIBs that are bundled for `systole dev --example`.
 public enum Example {
     FOUNDING("founding", "the founding scenario"),
     OFFICE("office", "an office");
@@ -29,12 +29,12 @@ public enum Example {
         return title;
     }
 
-    /// Its file, below the directory of the project.
+    /// Returns the CIB's path relative to the project's root.
     public String file() {
         return "examples/" + word + "/cib.xml";
     }
 
-    /// The same, where it is bundled with the program.
+    /// Returns the CIB's name as a class path resource.
     public String resource() {
         return "/io/systole/" + file();
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// The faults that can be typed at the simulated cluster.
+/// Executes the commands of `systole dev --interactive` that inject faults into the simulated cluster, such as `kill HOST`.
 final class FaultCommands {
     static final List<String> HELP =
             List.of(
@@ -57,7 +57,7 @@ final class FaultCommands {
         this.words = words;
     }
 
-    /// Returns what has happened, or nothing if the first word is no fault.
+    /// Injects the fault and returns its description; empty if the first word is not a fault command.
     ///
     /// @throws Failure if an argument is wrong
     Optional<String> inject() {
@@ -257,10 +257,10 @@ final class FaultCommands {
         cluster.resourceFaults().restoreDisk(resource, host);
     }
 
-    private String failMigration(String machine, NodeName host, int times) {
+    private String failMigration(String vm, NodeName host, int times) {
         for (int i = 0; i < times; i++)
-            faults.add(machine, Task.MIGRATE_TO, Optional.of(host), new Fault.Fails(Done.NOTHING));
+            faults.add(vm, Task.MIGRATE_TO, Optional.of(host), new Fault.Fails(Done.NOTHING));
         return "The migration of %s to %s will fail %s."
-                .formatted(machine, host, times == 1 ? "next time" : times + " times from now on");
+                .formatted(vm, host, times == 1 ? "next time" : times + " times from now on");
     }
 }

@@ -10,9 +10,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/// The faults that were asked for by hand. Each strikes once, in the order in which they were asked for.
+/// The queue of operation faults that the user of `systole dev` has injected. Each occurs once, in the order of injection.
 final class InjectedFaults implements Faults {
-    /// @param target of a migration; none: any
+    /// @param target the migration target to match; empty for any
     private record Planned(String resource, Task task, Optional<NodeName> target, Fault fault) {
         boolean matches(AgentCall call) {
             return call.resource().equals(resource)

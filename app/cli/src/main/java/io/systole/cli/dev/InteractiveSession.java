@@ -12,12 +12,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The cluster under the hands of a person, or of a script in which each line waits for its turn.
+/// The main loop of `systole dev --interactive`: executes the lines of a person or a script, advances the simulated time, and
+/// prints events.
 final class InteractiveSession {
     private static final Duration LONGEST_WAIT = Duration.ofHours(2);
     private static final String GO_ON = "&";
 
-    /// What there is to read just now.
+    /// The result of polling the input.
     sealed interface Input {
         record Line(String text) implements Input {}
 
@@ -26,7 +27,9 @@ final class InteractiveSession {
         record End() implements Input {}
     }
 
-    /// @param isScript its lines are repeated in the output, and each waits until the cluster is at rest
+    /// The session's input and output.
+    ///
+    /// @param isScript the lines are echoed, and each waits until the cluster is idle
     record Partner(Supplier<Input> input, Consumer<String> output, boolean isScript) {}
 
     private final DevCluster dev;
@@ -36,10 +39,10 @@ final class InteractiveSession {
     private final DevSession.Clock clock;
     private int reported;
 
-    /// Until when the next line waits at most.
+    /// The deadline of the current wait, before which no line is read; empty if the session is not waiting.
     private Optional<Instant> waiting;
 
-    /// The next line waits that long in any case.
+    /// Whether the wait lasts until its deadline even if the cluster is idle.
     private boolean isSleeping;
 
     private boolean isSettled = true;
@@ -69,15 +72,15 @@ final class InteractiveSession {
                 case Input.Line(var text) -> {
                     if (text.strip().startsWith("#")) continue;
                     if (partner.isScript()) partner.output().accept(DevSession.PROMPT + text);
-                    boolean goesOn = text.strip().endsWith(GO_ON);
+                    boolean isBackground = text.strip().endsWith(GO_ON);
                     Instant before = dev.now();
                     switch (interpreter.reply(text.replaceFirst(GO_ON + "\\s*$", ""))) {
                         case Interpreter.Reply.Output(var lines) -> {
                             lines.forEach(partner.output());
-                            // A command that has waited has reported the news itself.
+                            // A command that has waited has printed the events itself.
                             if (dev.now().isAfter(before))
                                 reported += dev.eventsAfter(reported).size();
-                            if (partner.isScript() && !goesOn) await();
+                            if (partner.isScript() && !isBackground) await();
                         }
                         case Interpreter.Reply.Wait() -> await();
                         case Interpreter.Reply.Pass(var time) -> {
@@ -93,7 +96,7 @@ final class InteractiveSession {
         }
     }
 
-    /// A host that was to be emptied and is not.
+    /// Returns how the session ended, with the hosts that could not be drained.
     private MaintenanceDemo.Ending ending() {
         var blocked = new ArrayList<>(interpreter.refusedDrains());
         for (var host : dev.cluster().hosts()) {
@@ -121,13 +124,14 @@ final class InteractiveSession {
         return waiting.isPresent();
     }
 
-    /// No host is up, and none will boot by itself.
+    /// Returns whether no host is up, and none will boot by itself.
     private boolean isSwitchedOff() {
         return dev.cluster().hosts().stream().noneMatch(it -> it.isUp())
                 && !dev.nextEvent().isAfter(dev.now());
     }
 
-    /// A little time passes. At full speed that is up to the next event, if anything waits for it.
+    /// Advances the time by one frame, and prints new events. At maximum speed it jumps to the next event, but only during a
+    /// wait.
     private void pass() throws InterruptedException {
         switch (pace) {
             case ClockSpeed.Max() -> {
@@ -141,8 +145,8 @@ final class InteractiveSession {
                 dev.runTo(dev.now().plus(times.of(Playback.FRAME)));
             }
         }
-        var news = dev.eventsAfter(reported);
-        reported += news.size();
-        news.stream().map(PlainView::line).flatMap(String::lines).forEach(partner.output());
+        var events = dev.eventsAfter(reported);
+        reported += events.size();
+        events.stream().map(PlainView::line).flatMap(String::lines).forEach(partner.output());
     }
 }

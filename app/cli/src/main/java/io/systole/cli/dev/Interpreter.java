@@ -15,7 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Hands a typed line to a command of `systole`, to a fault, or to the session.
+/// Parses a line typed in `systole dev --interactive`, and dispatches it to a `systole` command, a fault command or the session.
 final class Interpreter {
     private static final List<String> OWN_HELP =
             List.of(
@@ -28,7 +28,7 @@ final class Interpreter {
                     "Commands run as with --yes and, but for balance and check, --no-wait. A maintenance run reboots each empty host by itself.",
                     "A script waits after each line, unless the line ends with &.");
 
-    /// Quotes keep blanks, as in a shell.
+    /// Matches one word. Quotes preserve spaces, as in a shell.
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|\\S)++");
 
     private final DevCluster dev;
@@ -42,27 +42,27 @@ final class Interpreter {
         this.commands = new OperatorCommands(dev.operated());
     }
 
-    /// What follows from a line.
+    /// What the session is to do after a line.
     sealed interface Reply {
         record Output(List<String> lines) implements Reply {}
 
-        /// Nothing more is read until the cluster is at rest.
+        /// Nothing more is read until the cluster is idle.
         record Wait() implements Reply {}
 
-        /// Nothing more is read until so much time has passed.
+        /// Nothing more is read until this much simulated time has passed.
         record Pass(Duration time) implements Reply {}
 
         record Quit() implements Reply {}
     }
 
-    /// The words that a line can begin with.
+    /// Returns the words that a line can begin with.
     List<String> words() {
         var own = Stream.concat(FaultCommands.HELP.stream(), OWN_HELP.stream());
         return Stream.concat(commands.names().stream(), own.map(it -> it.split(" ", 2)[0]))
                 .toList();
     }
 
-    /// A sentence for each host whose last drain was refused.
+    /// Returns a message for each host whose last drain was refused.
     List<String> refusedDrains() {
         return refusedDrains.values().stream().distinct().toList();
     }

@@ -11,7 +11,7 @@ import org.jline.reader.impl.completer.StringsCompleter;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
-/// A person's line on a terminal, with history, completion, and output that appears above it.
+/// Reads the lines of `systole dev --interactive` from a terminal, with history and completion. Output appears above the prompt.
 final class LineEditor {
     private final LineReader reader;
 
@@ -23,7 +23,7 @@ final class LineEditor {
                         .build();
     }
 
-    /// Asked by `stty`, which needs no native code.
+    /// Opens the terminal through `stty`, which needs no native code.
     private static Terminal terminal() {
         try {
             return TerminalBuilder.builder().provider("exec").build();
@@ -32,7 +32,7 @@ final class LineEditor {
         }
     }
 
-    /// Reads until the person ends it.
+    /// Reads lines until Ctrl-C or the end of the input.
     void read(DevSession.Keyboard keyboard) {
         try {
             while (true) keyboard.typed(reader.readLine(DevSession.PROMPT));

@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
 
-/// The picture redrawn in place, on a terminal that understands a handful of ANSI sequences.
+/// Shows the hosts, VMs and latest events of the `systole dev` demo, redrawn in place with ANSI escape sequences.
 final class LiveView implements View {
     private static final String HOME = "\u001b[H";
     private static final String CLEAR_LINE = "\u001b[K";
     private static final String CLEAR_BELOW = "\u001b[J";
     private static final String CLEAR_ALL = "\u001b[2J";
 
-    /// No cursor, and long lines are cut instead of being continued on the next.
+    /// Hides the cursor, and turns off line wrapping.
     private static final String BEGIN = "\u001b[?25l\u001b[?7l";
 
     private static final String END = "\u001b[?7h\u001b[?25h";
@@ -35,8 +35,8 @@ final class LiveView implements View {
     }
 
     @Override
-    public void show(DevCluster dev, String headline, List<Event> news) {
-        lately.addAll(news);
+    public void show(DevCluster dev, String headline, List<Event> events) {
+        lately.addAll(events);
         while (lately.size() > MOST_NEWS) lately.removeFirst();
         if (!begun) out.print(CLEAR_ALL + BEGIN);
         begun = true;
@@ -47,19 +47,19 @@ final class LiveView implements View {
     }
 
     private List<String> lines(DevCluster dev, String headline) {
-        var picture = SimulatedState.of(dev, AnsiColors.ANSI);
+        var table = SimulatedState.of(dev, AnsiColors.ANSI);
         var lines = new ArrayList<String>();
         lines.add(AnsiColors.ANSI.strong(title) + "   " + SimulatedState.clock(dev.now()));
         lines.add(headline);
         lines.add("");
-        lines.addAll(picture.hosts());
+        lines.addAll(table.hosts());
         lines.add("");
         int terminal = height.getAsInt();
         int room = terminal - lines.size() - LEAST_NEWS - 2;
-        lines.addAll(picture.machines(room));
+        lines.addAll(table.machines(room));
         lines.add("");
-        int newsRoom = Math.clamp(terminal - lines.size() - 1, 1, MOST_NEWS);
-        int from = Math.max(0, lately.size() - newsRoom);
+        int eventRoom = Math.clamp(terminal - lines.size() - 1, 1, MOST_NEWS);
+        int from = Math.max(0, lately.size() - eventRoom);
         for (Event event : lately.subList(from, lately.size())) {
             lines.add(
                     AnsiColors.ANSI.faint(SimulatedState.clock(event.at()))
@@ -69,7 +69,7 @@ final class LiveView implements View {
         return lines;
     }
 
-    /// What makes a terminal usable again when the view was cut short.
+    /// Returns the escape sequences that restore the terminal if the view is interrupted.
     static String restoration() {
         return END;
     }

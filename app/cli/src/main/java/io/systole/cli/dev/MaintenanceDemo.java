@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What `systole dev` plays: the hosts come up, and a maintenance run takes one after the other.
+/// The default scenario of `systole dev`: the hosts boot, and then a maintenance run drains and refills each in turn.
 final class MaintenanceDemo {
     private static final Duration LONGEST = Duration.ofHours(12);
 
-    /// How it ended.
+    /// How the demo or an interactive session ended.
     ///
-    /// @param blocked   sentences on hosts that could not be emptied
-    /// @param isSettled whether the cluster came to rest in time
+    /// @param blocked   messages about hosts that could not be drained
+    /// @param isSettled whether the cluster became idle in time
     record Ending(List<String> blocked, boolean isSettled) {}
 
     private final DevCluster dev;
@@ -35,7 +35,7 @@ final class MaintenanceDemo {
         return ending;
     }
 
-    /// What is going on, in a sentence.
+    /// Returns a sentence that describes the current phase.
     String headline() {
         if (!hasBegun) return "The hosts and the resources are starting.";
         var document = dev.cluster().document();
@@ -49,7 +49,7 @@ final class MaintenanceDemo {
                 .orElse("All hosts are back at work.");
     }
 
-    /// To be called after each event.
+    /// Starts, continues or ends the demo. Call it after each event.
     void advance() {
         if (dev.now().isAfter(latest)) {
             ending = Optional.of(new Ending(blocked, false));
@@ -67,7 +67,7 @@ final class MaintenanceDemo {
         else skip(current.get());
     }
 
-    /// The run stands still, and no operator is there to clear what blocks it.
+    /// Skips a host that blocks the run, because no operator is there to intervene.
     private void skip(NodeName host) {
         String sentence =
                 dev.view().host(host) instanceof HostState.Blocked it

@@ -11,13 +11,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the machines have gone through, at the end.
+/// The final report of `systole dev`: each VM's migrations, stops, crashes and downtime, and the resulting exit code.
 public final class MaintenanceSummary {
     private final Map<String, ResourceCounters> machines;
     private final Map<String, String> neverRan;
     private final MaintenanceDemo.Ending ending;
 
-    /// @param neverRan with the reason, which may be empty
+    /// @param neverRan the VMs that never started, each with the reason, which may be empty
     private MaintenanceSummary(
             Map<String, ResourceCounters> machines,
             Map<String, String> neverRan,
@@ -28,21 +28,21 @@ public final class MaintenanceSummary {
     }
 
     static MaintenanceSummary of(DevCluster dev, MaintenanceDemo.Ending ending) {
-        var machines = new LinkedHashMap<String, ResourceCounters>();
+        var vms = new LinkedHashMap<String, ResourceCounters>();
         var neverRan = new LinkedHashMap<String, String>();
-        for (String machine : dev.cluster().resources().machines()) {
-            ResourceCounters measured = dev.cluster().running().measured(machine, dev.now());
-            machines.put(machine, measured);
-            if (measured.starts() == 0) neverRan.put(machine, dev.why(machine));
+        for (String vm : dev.cluster().resources().machines()) {
+            ResourceCounters measured = dev.cluster().running().measured(vm, dev.now());
+            vms.put(vm, measured);
+            if (measured.starts() == 0) neverRan.put(vm, dev.why(vm));
         }
-        return new MaintenanceSummary(machines, neverRan, ending);
+        return new MaintenanceSummary(vms, neverRan, ending);
     }
 
     public int migrations() {
         return machines.values().stream().mapToInt(ResourceCounters::migrations).sum();
     }
 
-    /// How often a running machine was stopped by a plan.
+    /// Returns how often a running VM was stopped by a plan.
     public int stops() {
         return machines.values().stream().mapToInt(ResourceCounters::stops).sum();
     }
@@ -55,7 +55,7 @@ public final class MaintenanceSummary {
         return machines.values().stream().mapToInt(ResourceCounters::crashes).sum();
     }
 
-    /// The exit codes of `systole dev`.
+    /// Returns the exit code of `systole dev`.
     public int exitCode() {
         if (stops() > 0 || twice() > 0 || !neverRan.isEmpty()) return 1;
         if (!ending.blocked().isEmpty()) return 12;
@@ -64,22 +64,22 @@ public final class MaintenanceSummary {
 
     public List<String> table() {
         int width = 4;
-        for (String machine : machines.keySet()) width = Math.max(width, machine.length());
+        for (String vm : machines.keySet()) width = Math.max(width, vm.length());
         String crashed = crashes() > 0 ? "  CRASHES" : "";
         var lines = new ArrayList<String>();
         for (String it : ending.blocked())
             lines.addAll(
                     new WrappedText(Display.PORTABLE).labelled("", it).toString().lines().toList());
-        neverRan.forEach((machine, why) -> lines.add((machine + " never ran. " + why).strip()));
+        neverRan.forEach((vm, why) -> lines.add((vm + " never ran. " + why).strip()));
         if (!lines.isEmpty()) lines.add("");
         lines.add(("%-" + width + "s  MIGRATIONS  STOPS%s  INTERRUPTION").formatted("VM", crashed));
-        for (var machine : machines.entrySet()) {
-            var measured = machine.getValue();
+        for (var vm : machines.entrySet()) {
+            var measured = vm.getValue();
             String crashes = crashes() > 0 ? "  %7d".formatted(measured.crashes()) : "";
             lines.add(
                     ("%-" + width + "s  %10d  %5d%s  %s")
                             .formatted(
-                                    machine.getKey(),
+                                    vm.getKey(),
                                     measured.migrations(),
                                     measured.stops(),
                                     crashes,
@@ -109,10 +109,10 @@ public final class MaintenanceSummary {
 
     public Map<String, Object> data() {
         var list = new ArrayList<Map<String, Object>>();
-        for (var machine : machines.entrySet()) {
-            var measured = machine.getValue();
+        for (var vm : machines.entrySet()) {
+            var measured = vm.getValue();
             var map = new LinkedHashMap<String, Object>();
-            map.put("name", machine.getKey());
+            map.put("name", vm.getKey());
             map.put("migrations", measured.migrations());
             map.put("stops", measured.stops());
             map.put("crashes", measured.crashes());

@@ -16,20 +16,21 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/// The commands of `systole` at the simulated cluster. They neither ask nor wait, because the session owns keyboard and time.
+/// Runs the ordinary `systole` commands against the simulated cluster of `systole dev --interactive`. They get `--yes` and, with
+/// few exceptions, `--no-wait`, because the session owns the keyboard and the clock.
 final class OperatorCommands {
-    /// These would reach the real world, or never return.
+    /// Commands and options that would reach outside the simulation, or never return.
     private static final List<String> UNAVAILABLE =
             List.of("history", "config", "--server", "--work", "--watch");
 
-    /// These have more to do after their change: further moves, and the first run of a check.
+    /// Commands that still wait, because they have work after their change: further moves, or the first run of a service check.
     private static final List<String> WAITING = List.of("balance", "check");
 
     private final Map<String, Supplier<CommandSpec>> commands;
 
     OperatorCommands(OperatedCluster cluster) {
         commands = new LinkedHashMap<>(ClusterCommands.all(() -> cluster));
-        // The session has its own, which lets the simulated time pass.
+        // The session has its own `wait`, which advances the simulated time.
         commands.remove("wait");
     }
 
@@ -47,7 +48,7 @@ final class OperatorCommands {
                 .toList();
     }
 
-    /// @param words begin with one of the names
+    /// @param words a command line that begins with one of [#names]
     Result run(List<String> words) {
         var text = new StringWriter();
         var out = new PrintWriter(text);

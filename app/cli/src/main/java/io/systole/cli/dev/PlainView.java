@@ -6,12 +6,12 @@ import io.systole.control.text.WrappedText;
 import java.io.PrintWriter;
 import java.util.List;
 
-/// A line per event, with the simulated time. For files, pipes and people who scroll.
+/// Shows the `systole dev` demo as one line per event, with the simulated time. It suits files, pipes and scrollback.
 record PlainView(PrintWriter out) implements View {
     @Override
-    public void show(DevCluster dev, String headline, List<Event> news) {
-        for (Event event : news) out.println(line(event));
-        if (!news.isEmpty()) out.flush();
+    public void show(DevCluster dev, String headline, List<Event> events) {
+        for (Event event : events) out.println(line(event));
+        if (!events.isEmpty()) out.flush();
     }
 
     static String line(Event event) {

@@ -3,7 +3,7 @@ package io.systole.cli.dev;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Plays the demo before a view, at a pace. What happens depends on neither.
+/// Runs the maintenance demo at a given speed, and updates a [View]. Neither the speed nor the view affects the outcome.
 final class Playback {
     static final Duration FRAME = Duration.ofMillis(100);
 

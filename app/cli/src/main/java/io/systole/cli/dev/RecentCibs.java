@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The latest documents of a simulated cluster, in memory.
+/// Keeps the latest CIBs of the simulated cluster in memory, in place of a journal, for `systole dev --serve`.
 final class RecentCibs implements PastCibs {
     private static final int MOST = 10_000;
 

@@ -27,13 +27,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// A simulated cluster that other threads use while a session lets its time pass. They get their turn in the session's pauses.
+/// Shares the simulated cluster between the session's thread and the HTTP server's threads. The session holds a lock and releases
+/// it only while it sleeps, so the other threads run in those pauses.
 final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     private final SimulatedCluster cluster;
     private final DevSession.Clock clock;
     private final ReentrantLock turn = new ReentrantLock(true);
 
-    /// In real time, as the command is another process.
+    /// When the lease of the maintenance run was last renewed. This is real time, because its holder is another process.
     private volatile Instant leaseRenewed = Instant.EPOCH;
 
     SharedCluster(SimulatedCluster cluster, DevSession.Clock clock) {
@@ -43,7 +44,7 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
 
     // ---- For the session.
 
-    /// To be called before time passes.
+    /// Takes the lock for the session. Call it before advancing the time.
     void begin() {
         turn.lock();
     }
@@ -62,7 +63,7 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
         }
     }
 
-    // ---- For the others.
+    // ---- For the server's threads.
 
     private <T> T inTurn(Supplier<T> use) {
         turn.lock();

@@ -5,7 +5,7 @@ import io.systole.simulated.SimulatedCluster;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The simulated time of a rehearsed cluster.
+/// The clock of a simulated cluster. A pause advances the simulation by one second instead of sleeping.
 public record SimulatedClusterTime(SimulatedCluster cluster) implements ClusterTime {
     private static final Duration MOMENT = Duration.ofSeconds(1);
 

@@ -15,7 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 
-/// The rehearsed cluster at one moment, as it really is: what its document says may be late or wrong.
+/// Builds the status table of the simulated cluster from what really runs on its hosts, because the CIB may be late or wrong.
 final class SimulatedState {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
 
@@ -25,12 +25,12 @@ final class SimulatedState {
         return LocalTime.ofInstant(at, ZoneOffset.UTC).format(CLOCK);
     }
 
-    static StatusTable of(DevCluster dev, AnsiColors ink) {
-        List<VmRow> machines =
+    static StatusTable of(DevCluster dev, AnsiColors colors) {
+        List<VmRow> vms =
                 dev.cluster().resources().machines().stream()
                         .map(name -> machine(dev, name))
                         .toList();
-        return new StatusTable(dev.view(), HostStatus.of(dev.view()), machines, ink);
+        return new StatusTable(dev.view(), HostStatus.of(dev.view()), vms, colors);
     }
 
     private static VmRow machine(DevCluster dev, String name) {

@@ -3,14 +3,16 @@ package io.systole.cli.dev;
 import io.systole.control.execution.OperatedCluster.Event;
 import java.util.List;
 
-/// How the cluster is shown.
+/// Displays the simulated cluster while the demo of `systole dev` runs.
 interface View {
     View NONE = (_, _, _) -> {};
 
-    /// @param headline what is going on, in a sentence
-    /// @param news     what has happened since the last call
-    void show(DevCluster dev, String headline, List<Event> news);
+    /// Displays the current state.
+    ///
+    /// @param headline a sentence that describes the current phase
+    /// @param events     the events since the last call
+    void show(DevCluster dev, String headline, List<Event> events);
 
-    /// Nothing more will be shown.
+    /// Ends the display.
     default void close() {}
 }

@@ -1,7 +1,7 @@
-/// `systole dev`: a rehearsed cluster with its operator, played at any pace or worked on by hand.
+/// `systole dev`: a simulated cluster that runs a demo at any speed, or takes commands interactively.
 ///
-/// Nothing here has a clock or a thread: time passes when the cluster is told to advance. What virtual machines go through is
-/// measured on the rehearsed hosts, never concluded from plans.
+/// The simulation has no clock or thread of its own: time passes only when a session advances it. Interruptions of VMs are
+/// measured on the simulated hosts, never inferred from plans.
 @NullMarked
 package io.systole.cli.dev;
 

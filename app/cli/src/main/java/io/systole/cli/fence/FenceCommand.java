@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
-/// `systole fence`: cuts the power of a host, with all that runs there.
+/// `systole fence`: reboots or powers off a host through its fence device, which interrupts all that runs there.
 public final class FenceCommand extends ClusterCommand {
-    // Optional, because the other commands are below this one.
+    // Optional, because this command also has subcommands.
     private final Value<String> host =
             options.unnamed("0..1", String.class, "HOST", "The host to fence.");
     private final Flag off = options.named("--off").flag("Power it off (default: reboot).");
@@ -41,7 +41,7 @@ public final class FenceCommand extends ClusterCommand {
                 .addSubcommand("confirm", new FenceConfirmCommand(access).command());
     }
 
-    /// The reason of each outage is the request itself.
+    /// Lists the outages without reasons, because the fencing itself is the reason for each.
     private static String describe(ImpactReport impact) {
         if (impact.outages().isEmpty()) return "Nothing is interrupted.";
         return impact.outages().stream()

@@ -14,7 +14,7 @@ import io.systole.model.NodeName;
 import java.util.List;
 import picocli.CommandLine;
 
-/// `systole fence confirm`: tells the cluster that a lost host is off, if no fence device can.
+/// `systole fence confirm`: declares that a lost host is powered off, for when no fence device can confirm it.
 final class FenceConfirmCommand extends ClusterCommand {
     private final Value<String> host =
             options.unnamed("1", String.class, "HOST", "The host that you have seen to be off.");

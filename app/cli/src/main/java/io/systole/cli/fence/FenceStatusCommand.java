@@ -10,7 +10,7 @@ import java.time.ZoneId;
 import java.util.List;
 import picocli.CommandLine;
 
-/// `systole fence status`: which hosts can be fenced.
+/// `systole fence status`: shows which devices can fence each host, and when it was last fenced.
 final class FenceStatusCommand extends ClusterCommand {
     private final OutputFormat.Choice layout = OutputFormat.option(options);
 

@@ -15,7 +15,7 @@ import io.systole.model.NodeName;
 import java.time.Duration;
 import picocli.CommandLine;
 
-/// `systole fence test`: proves that an empty host can be fenced.
+/// `systole fence test`: reboots a drained host through its fence device, to prove that fencing works.
 final class FenceTestCommand extends ClusterCommand {
     private final Value<String> host =
             options.unnamed("1", String.class, "HOST", "The host, which must be drained.");

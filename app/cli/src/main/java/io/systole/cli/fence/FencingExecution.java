@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Fences a host, and reports until the cluster has recovered what ran there.
+/// Fences a host for `systole fence` and `systole fence test`, and reports progress until the cluster has recovered its
+/// resources.
 final class FencingExecution {
     private static final String MEANWHILE =
             "The fencing continues. `systole fence status` shows how it ended.";
@@ -43,24 +44,24 @@ final class FencingExecution {
     /// @throws Failure if it did not work, or the time was up
     Duration fence(NodeName host, FenceAction action) throws InterruptedException {
         Instant began = cluster.now();
-        Instant latest = options.latest(began);
-        Cluster port = cluster.cluster();
-        port.checkMayChange();
+        Instant deadline = options.latest(began);
+        Cluster backend = cluster.cluster();
+        backend.checkMayChange();
         Predicate<PastFencing> isNew =
-                switch (port.fencings()) {
+                switch (backend.fencings()) {
                     case Reported.Known(var before) -> it -> !before.contains(it);
-                    // Second best: the clocks of the hosts may differ.
+                    // A fallback only, because the hosts' clocks may differ.
                     case Reported.Unknown(_) ->
                             it -> !it.at().isBefore(began.truncatedTo(ChronoUnit.SECONDS));
                 };
         try (var _ = new FencingNote(cluster, host, options.reason.given());
                 var _ = new InterruptMessage(MEANWHILE)) {
             execution.print("%s is being fenced.".formatted(host));
-            port.fence(host, action, Duration.between(began, latest))
+            backend.fence(host, action, Duration.between(began, deadline))
                     .ifRefused(reason -> fail(host, reason));
             execution
                     .follower()
-                    .until(_ -> ended(host, isNew).isPresent() ? done() : underWay(), latest);
+                    .until(_ -> ended(host, isNew).isPresent() ? done() : underWay(), deadline);
             PastFencing fencing =
                     ended(host, isNew)
                             .orElseThrow(() ->
@@ -72,7 +73,7 @@ final class FencingExecution {
             var recovery =
                     execution
                             .follower()
-                            .until(view -> view.isSettled() ? done() : underWay(), latest);
+                            .until(view -> view.isSettled() ? done() : underWay(), deadline);
             if (recovery instanceof Progress.UnderWay)
                 throw new Failure(
                         Failure.TIMEOUT,

@@ -7,7 +7,7 @@ import io.systole.control.execution.OperatedCluster;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
-/// The reason for a fencing. It is noted at the host until that is over, so only the history keeps it.
+/// Records the operator's reason for a fencing in the CIB while the fencing lasts. Afterwards only the journal has it.
 final class FencingNote implements AutoCloseable {
     private final OperatedCluster cluster;
     private final NodeName host;

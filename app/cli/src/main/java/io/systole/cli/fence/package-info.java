@@ -1,4 +1,4 @@
-/// `fence`: fences a host, tests the devices, or confirms that a host is off.
+/// `systole fence`: fences a host, tests the fence devices, or confirms that a host is off.
 @NullMarked
 package io.systole.cli.fence;
 

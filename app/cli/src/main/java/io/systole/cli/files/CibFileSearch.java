@@ -22,10 +22,10 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.tukaani.xz.XZInputStream;
 
-/// Hands over the documents in a file or directory, one at a time, in the order in which they are stored.
+/// Finds the CIBs in a file, directory or archive, and passes them to a consumer one at a time, in storage order.
 ///
-/// In directories and archives only files with a fitting name are opened, because logs quote documents, too. What can't be
-/// read is reported, and the search continues.
+/// In directories and archives only files with a matching name are opened, because logs quote CIBs too. An unreadable file is
+/// reported, and the search continues.
 public final class CibFileSearch {
     private static final int LOOKAHEAD = 64 * 1024;
     private static final int BEGINNING = 2048;
@@ -41,32 +41,32 @@ public final class CibFileSearch {
     private final Consumer<SearchResult> found;
     private UnpackingBudget budget = new UnpackingBudget();
 
-    /// The path that was asked for.
+    /// The path or name with which the current search began.
     private String asked = "";
 
     private boolean leavesInputsCompressed;
     private boolean readsOnlyBeginnings;
 
-    /// @param wanted is asked with the path of each file in a directory or archive, before it is unpacked
+    /// @param wanted filters the files of a directory or archive by path, before they are decompressed
     public CibFileSearch(Limits limits, Predicate<String> wanted, Consumer<SearchResult> found) {
         this.limits = limits;
         this.wanted = wanted;
         this.found = found;
     }
 
-    /// Saved inputs are handed over as they are stored, so that other threads can unpack them.
+    /// Passes on the scheduler's saved inputs still compressed, so that other threads can decompress them.
     public CibFileSearch leavingInputsCompressed() {
         leavesInputsCompressed = true;
         return this;
     }
 
-    /// Of each text only enough for its first tag is handed over.
+    /// Passes on only the beginning of each file, enough for its first tag.
     public CibFileSearch onlyBeginnings() {
         readsOnlyBeginnings = true;
         return this;
     }
 
-    /// Whether the scheduler has saved the file, judging by its name.
+    /// Returns whether the name is that of a saved scheduler input, such as `pe-input-7.bz2`.
     public static boolean isSavedInput(String name) {
         return SAVED_INPUT.matcher(lastPart(name)).matches();
     }
@@ -137,17 +137,17 @@ public final class CibFileSearch {
         }
     }
 
-    /// Loads the library only when it is needed, which keeps it out of the AOT cache. Its jar is sealed, and Java does not start with
-    /// classes of such a jar in a cache that was made in another directory.
+    /// Loads the xz library only when it is needed, which keeps it out of the AOT cache. Its jar is sealed, and the JVM does not
+    /// start with classes of such a jar in a cache that was made in another directory.
     private static final class Xz {
         static InputStream unpacking(InputStream in) throws IOException {
             return new XZInputStream(in, Limits.XZ_MEMORY_KIB);
         }
     }
 
-    private void unpack(InputStream unpacked, String name, int depth) throws IOException {
-        try (unpacked) {
-            read(budget.counting(unpacked), name, depth + 1);
+    private void unpack(InputStream decompressed, String name, int depth) throws IOException {
+        try (decompressed) {
+            read(budget.counting(decompressed), name, depth + 1);
         }
     }
 
@@ -168,7 +168,7 @@ public final class CibFileSearch {
                 var content = budget.counting(archive);
                 if (isWithin(asked, member) || (isWithin(member, asked) && isCandidate(member)))
                     member(content, member, depth + 1);
-                // A zip unpacks what it passes over, too.
+                // A zip stream also decompresses what it skips, so that must be counted too.
                 if (archive instanceof ZipArchiveInputStream)
                     content.transferTo(OutputStream.nullOutputStream());
             }
@@ -207,7 +207,7 @@ public final class CibFileSearch {
                     case NoSuchFileException _ -> "there is no such file";
                     case AccessDeniedException _ -> "permission denied";
                     case EOFException _ -> CUT_OFF;
-                    // The reader of bzip2 has no type for it.
+                    // The bzip2 reader has no exception type for a truncated file.
                     case IOException _
                             when "Unexpected end of stream".equals(failure.getMessage()) ->
                             CUT_OFF;

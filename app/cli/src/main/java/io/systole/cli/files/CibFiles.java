@@ -19,20 +19,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Reads the one document that a command works with, from a file, a directory or standard input, and writes documents.
+/// Reads the CIB that a command works on from a file, directory, archive or standard input, and writes CIBs to files.
 public final class CibFiles {
     /// Stands for standard input.
     public static final String STANDARD_INPUT = "-";
 
     private CibFiles() {}
 
-    /// @param name  as it was given
-    /// @param title how problems call it
+    /// A parsed CIB and its source.
+    ///
+    /// @param name  the file name as the user gave it
+    /// @param title the name to use in messages
     public record Document(String name, String title, Cib cib) {}
 
-    /// Reads a document that can be worked with. One that can't is refused with all that is wrong with it.
+    /// Reads a CIB. An unusable one causes a [Failure] that lists all its problems.
     ///
-    /// @param notes receives what was chosen or passed over
+    /// @param notes receives notes about which file was chosen, and which were skipped
     public static Document read(String name, PrintWriter notes) {
         var limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
         try {
@@ -58,7 +60,7 @@ public final class CibFiles {
         String title = isPiped ? "standard input" : Path.of(name).toString();
         if (isPiped) newest.within(limits).search(System.in, title);
         else newest.within(limits).search(Path.of(name));
-        var troubles = newest.unreadable().stream().map(it -> it.name() + ": " + it.why()).toList();
+        var problems = newest.unreadable().stream().map(it -> it.name() + ": " + it.why()).toList();
         String none =
                 title
                         + ": there is no cib.xml and no pe-input file in this directory or archive."
@@ -68,8 +70,8 @@ public final class CibFiles {
                         .orElseThrow(() ->
                                 new Failure(
                                         Failure.NO_INPUT,
-                                        troubles.isEmpty() ? none : String.join("\n", troubles)));
-        troubles.forEach(notes::println);
+                                        problems.isEmpty() ? none : String.join("\n", problems)));
+        problems.forEach(notes::println);
         if (!text.name().equals(title))
             notes.println(
                     "Reading "
@@ -78,7 +80,7 @@ public final class CibFiles {
         return text;
     }
 
-    /// Fails with all that keeps the text from being a document.
+    /// Parses the text as a CIB, or throws a [Failure] that lists all its problems.
     public static Element parse(SearchResult.Text text, Limits limits, PrintWriter notes) {
         var parsed =
                 XmlTreeReader.parse(new ByteArrayInputStream(text.bytes()), text.name(), limits);
@@ -107,7 +109,7 @@ public final class CibFiles {
         return problems.stream().map(Problem::toString).collect(Collectors.joining("\n"));
     }
 
-    /// Whether the document is compressed, or only a part of the file or directory: writing it back would destroy the rest.
+    /// Returns whether the CIB is compressed, or only a part of the file or directory. Writing it back would destroy the rest.
     public static boolean isWrapped(Path file) {
         if (Files.isDirectory(file)) return true;
         try (var in = new BufferedInputStream(Files.newInputStream(file))) {

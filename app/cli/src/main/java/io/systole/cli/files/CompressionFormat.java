@@ -4,7 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.util.HexFormat;
 
-/// How a file is compressed. Its first bytes decide, whatever it is called.
+/// The compression or archive format of a file, detected by its magic bytes and not by its name.
 public enum CompressionFormat {
     GZIP(0, "1f8b"),
     BZIP2(0, "425a68"),
@@ -25,7 +25,7 @@ public enum CompressionFormat {
         this.mark = mark;
     }
 
-    /// Leaves the stream where it is.
+    /// Detects the format without consuming the stream.
     public static CompressionFormat of(BufferedInputStream in) throws IOException {
         in.mark(HEAD);
         String head = HexFormat.of().formatHex(in.readNBytes(HEAD));

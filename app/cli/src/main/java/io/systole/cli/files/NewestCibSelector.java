@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses one of the documents that a search finds: the newest with a status, and a saved input of the scheduler only
-/// if there is no other such. It holds no more than that one.
+/// Chooses one of the CIBs that a [CibFileSearch] finds: the newest with a status section, and a saved scheduler input only if no
+/// other CIB has a status. It keeps only the best one in memory.
 public final class NewestCibSelector {
-    /// The best last.
+    /// The kinds of CIB, from worst to best.
     private enum Kind {
         WITHOUT_STATUS,
         SAVED_INPUT,
@@ -40,7 +40,7 @@ public final class NewestCibSelector {
         return best;
     }
 
-    /// The first few.
+    /// Returns the first few unreadable files.
     public List<SearchResult.Unreadable> unreadable() {
         return List.copyOf(unreadable);
     }
@@ -64,7 +64,7 @@ public final class NewestCibSelector {
         }
     }
 
-    /// On demand: a single file needs none.
+    /// Computes the rank lazily, because a single file needs none.
     private Rank bestRank() {
         if (bestRank == null) bestRank = rank(best.orElseThrow());
         return bestRank;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A document without the shell prompt or the mail around it. Its lines keep their numbers.
+/// A CIB extracted from surrounding text, such as a shell prompt or a mail. Its lines keep their original numbers.
 @SuppressWarnings("ArrayRecordComponent") // too large to be copied
 public record PastedCib(byte[] bytes, int firstLine, int lastLine) {
     private static final Pattern START = Pattern.compile("<cib[\\s>]++[\\w:-]++\\s*+=");
@@ -19,9 +19,9 @@ public record PastedCib(byte[] bytes, int firstLine, int lastLine) {
         return START.matcher(text).results().limit(2).count() > 1;
     }
 
-    /// Empty unless the text holds one document, and something else that is not XML.
+    /// Extracts the CIB; empty unless the text has exactly one CIB, and other text that is not XML.
     public static Optional<PastedCib> of(byte[] written) {
-        // A character for each byte, so that the encoding stays as it is.
+        // Latin-1 maps each byte to one character, which preserves the encoding.
         String text = new String(written, ISO_8859_1);
         var start = START.matcher(text);
         if (!start.find() || hasSeveral(text)) return Optional.empty();

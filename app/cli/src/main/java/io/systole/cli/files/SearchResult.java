@@ -1,11 +1,11 @@
 package io.systole.cli.files;
 
-/// What a search comes across.
+/// A file that a [CibFileSearch] has found: its content, or the reason why it is unreadable.
 public sealed interface SearchResult {
-    /// The path, which continues inside archives: `report.tar.gz/n1/cib.xml`.
+    /// Returns the file's path, which may continue inside an archive: `report.tar.gz/n1/cib.xml`.
     String name();
 
-    /// An unpacked file that should be a document.
+    /// The content of a file that should be a CIB, normally decompressed.
     @SuppressWarnings("ArrayRecordComponent") // too large to be copied
     record Text(String name, byte[] bytes) implements SearchResult {}
 

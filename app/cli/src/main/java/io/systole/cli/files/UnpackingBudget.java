@@ -4,9 +4,9 @@ import io.systole.model.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 
-/// Counts all that comes out of one file, the archives in it included.
+/// Limits the bytes and entries extracted from one file, including nested archives, to guard against decompression bombs.
 final class UnpackingBudget {
-    /// Ends the reading of the whole file.
+    /// Thrown when a limit is exceeded. It aborts the reading of the whole file.
     static final class Spent extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -29,7 +29,7 @@ final class UnpackingBudget {
             throw new Spent(Limits.ARCHIVE_BYTES / 1_000_000_000 + " GB");
     }
 
-    /// Closing it leaves the given stream open.
+    /// Returns a stream that counts its bytes against the budget. Closing it leaves the given stream open.
     InputStream counting(InputStream unpacked) {
         return new InputStream() {
             @Override

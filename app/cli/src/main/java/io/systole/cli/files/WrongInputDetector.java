@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Recognises what people bring in place of a document.
+/// Recognizes files that users pass by mistake in place of a CIB, such as the output of `crm_mon` or `pcs config`.
 public final class WrongInputDetector {
     private static final int HEAD = 16 * 1024;
 
@@ -34,7 +34,7 @@ public final class WrongInputDetector {
 
     private WrongInputDetector() {}
 
-    /// What the text is, and how to get the right file.
+    /// Returns a problem that says what the text is and how to get the right file; empty if it is not recognized.
     public static Optional<Problem> recognise(SearchResult.Text file) {
         String text = new String(file.bytes(), ISO_8859_1);
         if (PastedCib.hasSeveral(text))

@@ -1,5 +1,5 @@
-/// Documents out of files as people bring them: directories, compressed files, archives within archives, and texts with a
-/// prompt or a mail around them. All is read as a stream, within the limits, and nothing is unpacked to disk.
+/// Extracts CIBs from the files that users supply: directories, compressed files, nested archives, and texts with a shell prompt
+/// or a mail around the CIB. Everything is streamed within size limits, and nothing is extracted to disk.
 @NullMarked
 package io.systole.cli.files;
 

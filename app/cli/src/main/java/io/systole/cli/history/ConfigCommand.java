@@ -5,7 +5,7 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import picocli.CommandLine;
 
-/// `systole config`: the past of the configuration, and the way back.
+/// `systole config`: groups the subcommands that list, compare and roll back configuration changes.
 public final class ConfigCommand extends ClusterCommand {
     public ConfigCommand(ClusterAccess access) {
         super(access);

@@ -9,7 +9,7 @@ import io.systole.control.history.ConfigurationHistory.Change;
 import java.util.List;
 import picocli.CommandLine;
 
-/// `systole config diff`: what differs between two configurations.
+/// `systole config diff`: shows the differences between two versions of the cluster's configuration.
 final class ConfigDiffCommand extends ClusterCommand {
     private final Value<String> number =
             options.unnamed(

@@ -11,7 +11,7 @@ import java.time.ZoneId;
 import java.util.List;
 import picocli.CommandLine;
 
-/// `systole config history`: how the configuration has changed, with times and users.
+/// `systole config history`: lists the changes of the cluster's configuration, with times and users.
 final class ConfigHistoryCommand extends ClusterCommand {
     static final List<String> EXIT_CODES =
             List.of(

@@ -13,7 +13,7 @@ import io.systole.control.history.ConfigurationHistory.Change;
 import io.systole.control.request.RestoreConfiguration;
 import java.util.Optional;
 
-/// `systole config rollback`: goes back to an earlier configuration.
+/// `systole config rollback`: restores an earlier version of the cluster's configuration.
 final class ConfigRollbackCommand extends ClusterCommand {
     private final Value<String> number =
             options.unnamed(
@@ -47,11 +47,11 @@ final class ConfigRollbackCommand extends ClusterCommand {
                 ConfigurationDifference.between(
                         present, request.in(present, cluster.now()), source.disclosure()))
             execution.print(line);
-        boolean isQuestion =
+        boolean needsConfirmation =
                 !change.plan.isGiven()
                         && !change.yes.isGiven()
                         && request.objection(present).isEmpty();
-        if (isQuestion)
+        if (needsConfirmation)
             RequestExecution.ask(
                     "Go back to %s?".formatted(earlier.number()), "go back to " + earlier.number());
         return execution.run(request);

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine;
 
-/// `systole history`: what was moved, when and why. Changes nothing.
+/// `systole history`: shows which resources were moved, when and why, from the journal of `systoled`. It changes nothing.
 public final class HistoryCommand extends ClusterCommand {
     static final List<String> EXIT_CODES =
             List.of(
@@ -59,20 +59,20 @@ public final class HistoryCommand extends ClusterCommand {
     @Override
     public Integer call() {
         ZoneId zone = ZoneId.systemDefault();
-        PastDecisions past = source.decisions(this);
-        Instant from = TimeArgument.past(since.given().orElse(USUAL_TIME), past.now(), zone);
+        PastDecisions decisions = source.decisions(this);
+        Instant from = TimeArgument.past(since.given().orElse(USUAL_TIME), decisions.now(), zone);
         ExplainedHistory history =
-                past.about(
-                        name.given().map(it -> concerning(it, past.document())).orElse(Set.of()),
+                decisions.about(
+                        name.given().map(it -> concerning(it, decisions.document())).orElse(Set.of()),
                         from,
-                        HistoryOptions.fencings(past, this));
+                        HistoryOptions.fencings(decisions, this));
         boolean isEmpty =
                 history.decisions().isEmpty()
                         && history.hosts().isEmpty()
                         && history.alarms().isEmpty()
                         && history.failedChecks().isEmpty()
                         && history.followedDisks().isEmpty();
-        if (isEmpty) name.given().ifPresent(it -> requireKnown(it, past.document()));
+        if (isEmpty) name.given().ifPresent(it -> requireKnown(it, decisions.document()));
         var text = new HistoryText(zone);
         out().print(
                         source.layout.render(
@@ -88,7 +88,7 @@ public final class HistoryCommand extends ClusterCommand {
         return CommandLine.ExitCode.OK;
     }
 
-    /// Also what concerns a member of a group or clone.
+    /// Returns the name and, for a group or clone, the names of its members.
     private static Set<String> concerning(String name, Element document) {
         var meant = new TreeSet<>(ResourceSettings.primitives(document, name));
         meant.add(name);

@@ -22,7 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// What all commands need to know that show the history: its format, and its source.
+/// The options that `systole history` and `systole config` share: output format, masking of secrets, and the journal to read.
 final class HistoryOptions {
     final OutputFormat.Choice layout;
     private final Value<Path> journal;
@@ -59,7 +59,8 @@ final class HistoryOptions {
         return journal(() -> new Reported.Known<>(List.of()));
     }
 
-    /// Only root and hacluster can read this host's files. Others ask its daemon, which knows their rights.
+    /// Opens the journal. Only root and hacluster can read this host's files; other users query `systoled`, which checks their
+    /// rights.
     private JournalHistory journal(Supplier<Reported<List<PastFencing>>> fencer) {
         Path directory = journal.given().orElse(Journal.DEFAULT_DIRECTORY).toAbsolutePath();
         boolean isRead =
@@ -81,7 +82,7 @@ final class HistoryOptions {
         }
     }
 
-    /// A server is asked where one is named; else this host has written it down.
+    /// Returns the past decisions from the server if one is named, and otherwise from a journal on this host.
     PastDecisions decisions(ClusterCommand command) {
         boolean isServed = !isJournalNamed() && command.access() instanceof RemoteAccess;
         return isServed && command.connect().cluster() instanceof RemoteCluster remote
@@ -89,9 +90,9 @@ final class HistoryOptions {
                 : isJournalNamed() ? journal() : journal(command.access()::fencings);
     }
 
-    /// Warns if they are unknown.
-    static List<PastFencing> fencings(PastDecisions past, ClusterCommand command) {
-        Reported<List<PastFencing>> fencings = past.fencings();
+    /// Returns the past fencings, and prints a warning if they are unknown.
+    static List<PastFencing> fencings(PastDecisions decisions, ClusterCommand command) {
+        Reported<List<PastFencing>> fencings = decisions.fencings();
         fencings.whyUnknown()
                 .map(
                         "Warning: the fencing history can't be read (%s), so fencings may be missing."

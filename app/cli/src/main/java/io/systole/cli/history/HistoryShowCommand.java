@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
-/// `systole history show N`: all about one decision. Changes nothing.
+/// `systole history show N`: shows one past decision of the scheduler in detail. It changes nothing.
 final class HistoryShowCommand extends ClusterCommand {
     private final Value<String> number =
             options.unnamed("1", String.class, "N", "The decision, as `systole history` calls it.");

@@ -27,14 +27,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// The past out of a host's journal.
+/// Reconstructs past decisions and configurations from a host's journal, for `systole history` and `systole config`.
 record JournalHistory(
         Path directory,
         PastCibs journal,
         Disclosure disclosure,
         Supplier<Reported<List<PastFencing>>> fencer)
         implements PastDecisions {
-    /// Most questions are about the last days; journals are kept for 90.
+    /// How far back to search, in turn. Most queries are about the last few days; journals are kept for 90.
     private static final List<Duration> REACH =
             List.of(Duration.ofDays(2), Duration.ofDays(14), Duration.ofDays(91));
 
@@ -55,7 +55,7 @@ record JournalHistory(
 
     @Override
     public ExplainedHistory since(Instant from, Predicate<Movement> isMeant) {
-        ClusterHistory history = read(past -> ClusterHistory.of(past, from, now()));
+        ClusterHistory history = read(cibs -> ClusterHistory.of(cibs, from, now()));
         var explained = new ArrayList<ExplainedDecision>();
         for (PastDecision decision : history.decisions()) {
             var movements = decision.movements().stream().filter(isMeant).toList();
@@ -75,7 +75,7 @@ record JournalHistory(
         Instant now = now();
         for (Duration reach : REACH) {
             var found =
-                    read(past -> ClusterHistory.of(past, now.minus(reach), now))
+                    read(cibs -> ClusterHistory.of(cibs, now.minus(reach), now))
                             .decisions()
                             .stream()
                             .filter(decision -> decision.number().equals(number))
@@ -86,9 +86,9 @@ record JournalHistory(
         return List.of();
     }
 
-    /// @param present the document as it is now, if the cluster can be asked
+    /// @param present the current CIB, if the cluster is reachable
     ConfigurationHistory configurations(Instant from, Instant until, Optional<Element> present) {
-        return read(past -> ConfigurationHistory.of(past, from, until, present, disclosure));
+        return read(cibs -> ConfigurationHistory.of(cibs, from, until, present, disclosure));
     }
 
     private <T> T read(Reader<T> reader) {
@@ -119,7 +119,7 @@ record JournalHistory(
 
     @Override
     public Element document() {
-        return read(past -> past.at(now()))
+        return read(cibs -> cibs.at(now()))
                 .map(entry -> entry.update().document())
                 .orElseGet(() -> Element.of("cib"));
     }

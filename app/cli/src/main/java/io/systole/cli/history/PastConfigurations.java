@@ -11,14 +11,14 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// Finds past configurations: a server is asked for those of its cluster; else they are in this host's journal.
+/// Loads past configurations for `systole config`: from the server if the cluster is remote, and otherwise from a journal.
 final class PastConfigurations {
     /// Journals are kept for 90 days.
     private static final Duration REACH = Duration.ofDays(91);
 
     private PastConfigurations() {}
 
-    /// @param from    makes the beginning of the time that is meant out of the present moment
+    /// @param from    computes the start of the period from the current time
     /// @param cluster empty if none answers
     static ConfigurationHistory since(
             UnaryOperator<Instant> from, HistoryOptions source, Optional<OperatedCluster> cluster) {
@@ -45,7 +45,7 @@ final class PastConfigurations {
                                         .formatted(number)));
     }
 
-    /// Empty if none answers: then the journal still has the history.
+    /// Connects to the cluster; empty if none answers, in which case the journal still has the history.
     static Optional<OperatedCluster> cluster(ClusterCommand command) {
         try {
             return Optional.of(command.connect());

@@ -1,4 +1,4 @@
-/// `history` and `config`: past decisions and past configurations.
+/// `systole history` and `systole config`: show past decisions and configurations, and roll a configuration back.
 @NullMarked
 package io.systole.cli.history;
 

@@ -35,7 +35,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// The commands that work on the cluster of this host, by name.
+/// The registry of the commands that work on a running cluster, by name. `Main` and the prompt of `systole dev` use it.
 public final class ClusterCommands {
     private ClusterCommands() {}
 
@@ -45,7 +45,7 @@ public final class ClusterCommands {
                         .orElseGet(() -> new LiveAccess(Programs.ofThisHost())));
     }
 
-    /// For the script that `systole completion` writes.
+    /// Returns the hidden command `__names`, which the script of `systole completion` calls.
     public static CommandSpec names() {
         return new NamesCommand(new LiveAccess(Programs.ofThisHost())).command();
     }

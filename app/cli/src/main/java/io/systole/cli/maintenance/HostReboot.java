@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// Does the work on an empty host, and reboots it. The cluster refills the host when it is back with a new boot id, also if this
-/// command has ended by then.
+/// Runs the work on a drained host and reboots it, for `systole maintenance run --reboot`. The cluster refills the host when it
+/// is back with a new boot id, even if this command has ended by then.
 record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName host) {
     /// How long a host may take to begin its shutdown after a command whose result is unclear.
     private static final Duration GOING_DOWN = Duration.ofSeconds(30);
@@ -31,7 +31,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
                 .formatted(cause);
     }
 
-    /// Returns when the host is going down.
+    /// Runs the work, then reboots the host. Returns empty once the host is going down, or else why it is not.
     Optional<HostWork.Unfinished> after(HostWork work) throws InterruptedException {
         Optional<String> noted = MaintenanceRun.formerBoot(cluster.document(), host);
         if (noted.isPresent() && isLeaving(cluster.view(), noted.get())) return Optional.empty();
@@ -40,8 +40,8 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
         String boot = known.get();
         Reported<Optional<NodeName>> own = cluster.cluster().thisHost();
         if (own instanceof Reported.Unknown(var cause)) return HostWork.failed(unknownHost(cause));
-        // If the work reboots this host, nothing can be noted afterwards. Another host must not be
-        // refilled during its work.
+        // If the work reboots this host, nothing can be recorded afterwards, so record the boot id
+        // first. Any other host must not be refilled during its work.
         boolean isThisHost = own.orElse(Optional.empty()).equals(Optional.of(host));
         Optional<HostWork.Unfinished> refused =
                 note(document ->

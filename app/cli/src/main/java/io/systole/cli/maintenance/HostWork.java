@@ -8,19 +8,19 @@ import io.systole.model.NodeName;
 import java.io.IOException;
 import java.util.Optional;
 
-/// The work on an empty host.
+/// The work that a maintenance run does on each drained host: a shell command, or manual work that the operator confirms.
 ///
-/// @param command for the shell, with `{}` for the name of the host; without one, the operator at the terminal does the work. It
-///                is not kept in the cluster, where others could read or change it
+/// @param command a shell command with `{}` for the host's name; if empty, the operator at the terminal does the work. It is not
+///                stored in the cluster, where others could read or change it
 /// @param reboots whether the host is rebooted afterwards, unless the command has done that
 record HostWork(Optional<String> command, boolean reboots) {
-    /// How ssh ends if its host goes down.
+    /// The exit code of ssh if its host goes down.
     private static final int DISCONNECTED = 255;
 
-    /// How a shell ends after Ctrl-C.
+    /// The exit code of a shell after Ctrl-C.
     private static final int INTERRUPTED = 130;
 
-    /// Why the work is not done.
+    /// The reason why the work was not completed.
     ///
     /// @param mayBeReboot the command has lost its connection, as it does if it reboots the host
     record Unfinished(Remark how, String sentence, boolean mayBeReboot) {}
@@ -35,14 +35,14 @@ record HostWork(Optional<String> command, boolean reboots) {
         return new RunOptions(reboots, command.isPresent(), hasCommand);
     }
 
-    /// The command that continues a run with this work.
+    /// Returns the command line that resumes a run with this work.
     String resumption() {
         return "systole maintenance resume"
                 + (reboots ? " --reboot" : "")
                 + command.map(it -> " --work '" + it.replace("'", "'\\''") + "'").orElse("");
     }
 
-    /// Returns after the work has ended.
+    /// Runs the work on the host and waits for it; returns empty if it succeeded.
     Optional<Unfinished> on(NodeName host) throws InterruptedException {
         if (command.isEmpty()) {
             if (!reboots)

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 
-/// Controls a maintenance run, and prints its progress.
+/// `systole maintenance pause`, `skip` and `abort`: changes the current maintenance run, and prints its progress.
 final class MaintenanceActionCommand extends ClusterCommand {
     private final Action action;
     private final Options.Flag plan =
@@ -69,7 +69,7 @@ final class MaintenanceActionCommand extends ClusterCommand {
         if (action == Action.SKIP && run.containsValue(MaintenanceRun.State.WAITING)) {
             RunPlan rest = RunPlan.ofRest(after);
             rest.lines(display.display()).forEach(out()::println);
-            // A run that has begun is not stopped by a check alone.
+            // A failed precheck alone does not stop a run that has begun.
             Optional<String> obstacle = new RunPlan(rest.turns(), true).obstacle();
             obstacle.ifPresent(out()::println);
             exitCode =

@@ -8,7 +8,7 @@ import io.systole.control.execution.MaintenanceRequests.Action;
 import io.systole.control.request.ManageResource;
 import picocli.CommandLine;
 
-/// `systole maintenance`: maintenance of several hosts, one after the other.
+/// `systole maintenance`: groups the subcommands for maintenance runs, and `on` and `off`, which unmanage and manage a VM.
 public final class MaintenanceCommand extends ClusterCommand {
     public MaintenanceCommand(ClusterAccess access) {
         super(access);

@@ -29,9 +29,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import picocli.CommandLine;
 
-/// Continues a maintenance run to its end, and has the work done on each host when it is empty.
+/// Drives a maintenance run to its end for `systole maintenance run` and `resume`: waits until each host is drained, runs the
+/// [HostWork] on it, and has it refilled.
 ///
-/// Several may run at once: the progress is stored in the document, and only one of two concurrent changes is accepted.
+/// Several drivers may run at once: the progress is stored in the CIB, and only one of two concurrent changes is accepted.
 final class MaintenanceDriver {
 
     private final OperatedCluster cluster;
@@ -51,7 +52,7 @@ final class MaintenanceDriver {
         this.work = work;
     }
 
-    /// Asks about what the plan interrupts, unless the run in this document has consent for it.
+    /// Asks the operator to accept the plan's interruptions and overridden pins, unless the CIB `run` records consent for them.
     void getConsent(RunPlan plan, Element run) {
         execution.forgetConsent();
         execution.agreeToOverride(plan.overriddenPins(run));
@@ -61,7 +62,7 @@ final class MaintenanceDriver {
     /// @param request begins or resumes the run, and returns why it was refused, if it was
     int drive(RunPlan accepted, BiFunction<RunPlan, RunOptions, Optional<String>> request)
             throws InterruptedException {
-        Instant latest = options.latest(cluster.now());
+        Instant deadline = options.latest(cluster.now());
         cluster.cluster().checkMayChange();
         try (var lease = new RunLease(cluster.cluster())) {
             request.apply(accepted, work.terms(lease.isHeld()))
@@ -71,11 +72,11 @@ final class MaintenanceDriver {
                     .scope()
                     .add(List.copyOf(MaintenanceRun.of(cluster.document()).keySet()));
             accepted.turns().forEach(it -> execution.follower().scope().add(it.drain()));
-            return execution.withFailedChecks(follow(latest), true);
+            return execution.withFailedChecks(follow(deadline), true);
         }
     }
 
-    /// The run has paused before an interruption that was not in its plan.
+    /// Plans the rest again and resumes, after the run has paused before an interruption that was not in its plan.
     private void planAgain() {
         RunPlan plan = RunPlan.ofRest(cluster.snapshot());
         execution.print("The cluster has changed, and the run is paused. The new plan:");
@@ -86,7 +87,7 @@ final class MaintenanceDriver {
                 .ifPresent(MaintenanceRunCommand::fail);
     }
 
-    private int follow(Instant latest) throws InterruptedException {
+    private int follow(Instant deadline) throws InterruptedException {
         var follower = execution.follower();
         try (var _ =
                 new InterruptMessage(
@@ -97,7 +98,7 @@ final class MaintenanceDriver {
                                                         .isEmpty())
                                         .ifPresent(host -> remark(host, Remark.INTERRUPTED)))) {
             while (true) {
-                Progress progress = follower.until(this::untilWork, latest);
+                Progress progress = follower.until(this::untilWork, deadline);
                 Optional<String> paused = MaintenanceText.unhealthy(cluster.document());
                 if (paused.isPresent()) {
                     execution.print(paused.get());
@@ -123,14 +124,14 @@ final class MaintenanceDriver {
                 }
                 if (progress instanceof Progress.UnderWay) return timeIsUp();
                 if (!isDone(host.orElseThrow())) return ExitCodes.FAILED;
-                if (follower.until(view -> back(view, host.get()), latest)
+                if (follower.until(view -> back(view, host.get()), deadline)
                         instanceof Progress.UnderWay) return timeIsUp();
                 worked(host.get());
             }
         }
     }
 
-    /// Has the work done, and notes in the cluster if it was not finished.
+    /// Runs the work and returns whether it was completed. If not, it records that in the CIB.
     private boolean isDone(NodeName host) throws InterruptedException {
         if (!work.reboots()) cluster.change(document -> MaintenanceRun.working(document, host));
         ShutdownText.note(host, cluster.view().shutdown(host)).ifPresent(execution::print);
@@ -168,7 +169,7 @@ final class MaintenanceDriver {
         return Failure.TIMEOUT;
     }
 
-    /// The host that is empty and can be worked on.
+    /// Returns the host that is drained and ready for its work.
     private static Optional<NodeName> emptied(ClusterView view) {
         var run = MaintenanceRun.of(view.document());
         return MaintenanceRun.current(view.document())
@@ -204,7 +205,7 @@ final class MaintenanceDriver {
                 : new Progress.Done("The maintenance run is complete.");
     }
 
-    /// After the work the host may still be booting.
+    /// Returns whether the host is back in the cluster; after the work it may still be booting.
     private Progress back(ClusterView view, NodeName host) {
         if (MaintenanceRun.of(view.document()).get(host) == State.SKIPPED)
             return new Progress.Done("");
@@ -226,7 +227,7 @@ final class MaintenanceDriver {
                 : new Progress.UnderWay(host + " is not in the cluster yet.");
     }
 
-    /// `systole undrain` may have ended the work already.
+    /// Undrains the host after its work, unless `systole undrain` has done that already.
     private void worked(NodeName host) {
         if (emptied(cluster.view()).filter(host::equals).isEmpty()) return;
         cluster.change(document ->

@@ -13,7 +13,7 @@ import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.RunOptions;
 import picocli.CommandLine;
 
-/// `systole maintenance resume`: continues a run that was paused or interrupted.
+/// `systole maintenance resume`: continues a maintenance run that was paused or interrupted.
 final class MaintenanceResumeCommand extends ClusterCommand {
     private final Value<String> work = MaintenanceRunCommand.work(options);
     private final Options.Flag reboot = MaintenanceRunCommand.reboot(options);
@@ -33,8 +33,8 @@ final class MaintenanceResumeCommand extends ClusterCommand {
         var cluster = connect();
         var execution = new RequestExecution(cluster, change, this);
         var requests = new MaintenanceRequests(cluster, change.reason.given());
-        RunOptions terms = RunOptions.of(cluster.document());
-        boolean reboots = reboot.isGiven() || terms.reboots();
+        RunOptions runOptions = RunOptions.of(cluster.document());
+        boolean reboots = reboot.isGiven() || runOptions.reboots();
         var hostWork =
                 change.noWait.isGiven() || change.plan.isGiven()
                         ? new HostWork(work.given(), reboots)
@@ -44,7 +44,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
             MaintenanceRunCommand.fail(MaintenanceRequests.NO_RUN);
         if (reboots && !reboot.isGiven())
             execution.print("The run was begun with --reboot, so each remaining host is rebooted.");
-        if (terms.hasWork() && work.given().isEmpty())
+        if (runOptions.hasWork() && work.given().isEmpty())
             execution.print(
                     "The run was begun with --work. That command is not kept, and is not run unless it is given again.");
         RunPlan plan = RunPlan.ofRest(cluster.snapshot());

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 
-/// `systole maintenance run`: empties and refills several hosts, one after the other.
+/// `systole maintenance run`: drains several hosts in turn, runs the work on each, and migrates its VMs back.
 final class MaintenanceRunCommand extends ClusterCommand {
     private final Values<String> hosts =
             options.unnamedList(
@@ -78,7 +78,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
                 change.noWait.isGiven()
                         ? new HostWork(work.given(), reboot.isGiven())
                         : HostWork.of(work.given(), reboot.isGiven());
-        // Before the lease is taken, which may be another command's.
+        // Refuse before taking the lease, which another command may hold.
         requests.objection().ifPresent(MaintenanceRunCommand::fail);
         var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, MaintenanceRun.begin(cluster.document(), names));
@@ -94,7 +94,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
         return exitCode;
     }
 
-    /// The command ends when its own host goes down.
+    /// Returns the hosts in order. With `--reboot` this host comes last, because the command ends when it goes down.
     private List<NodeName> inOrder(OperatedCluster cluster, RequestExecution execution) {
         var names = new ArrayList<>(hosts(cluster, hosts));
         Reported<Optional<NodeName>> here = cluster.cluster().thisHost();
@@ -115,9 +115,9 @@ final class MaintenanceRunCommand extends ClusterCommand {
     }
 
     private static void requireBootIds(OperatedCluster cluster, List<NodeName> names) {
-        HostPrechecks checks = cluster.cluster().prechecks();
+        HostPrechecks prechecks = cluster.cluster().prechecks();
         for (NodeName host : names)
-            if (checks.boot(host).isEmpty())
+            if (prechecks.boot(host).isEmpty())
                 throw new Failure(
                         ExitCodes.BLOCKED,
                         HostReboot.unknownBoot(host) + "\nNothing has been changed.");

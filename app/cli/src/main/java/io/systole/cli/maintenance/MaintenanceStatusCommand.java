@@ -7,7 +7,7 @@ import io.systole.control.execution.MaintenanceRequests;
 import java.util.Optional;
 import picocli.CommandLine;
 
-/// `systole maintenance status`: the progress of a run.
+/// `systole maintenance status`: shows the progress of the current maintenance run.
 final class MaintenanceStatusCommand extends ClusterCommand {
     MaintenanceStatusCommand(ClusterAccess access) {
         super(access);

@@ -3,7 +3,8 @@ package io.systole.cli.maintenance;
 import io.systole.control.HostControl;
 import io.systole.control.report.RunCommandState;
 
-/// Lets the cluster know that the command of a maintenance run is alive. If the command is killed, the lease expires.
+/// Holds and renews a lease that shows the cluster that the command driving a maintenance run is alive. If the command is killed,
+/// the lease expires.
 final class RunLease implements AutoCloseable {
     private final HostControl cluster;
     private final boolean isHeld;

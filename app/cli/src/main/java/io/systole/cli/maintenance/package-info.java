@@ -1,4 +1,4 @@
-/// `maintenance`: drains one host after the other, for work on each.
+/// `systole maintenance`: drains one host after the other, for work on each.
 @NullMarked
 package io.systole.cli.maintenance;
 

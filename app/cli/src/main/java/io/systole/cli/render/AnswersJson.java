@@ -22,7 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// Answers to "why?" and "why not there?", for programs.
+/// Converts the answers to `--why` and `--why-not`, and the scores of nodes, for the JSON output of `systole simulate`.
 final class AnswersJson {
     private AnswersJson() {}
 
@@ -62,19 +62,19 @@ final class AnswersJson {
         return map;
     }
 
-    private static Map<String, Object> standing(String resource, NodeRating standing) {
+    private static Map<String, Object> standing(String resource, NodeRating rating) {
         var map = new LinkedHashMap<String, Object>();
-        map.put("node", standing.node());
-        map.put("chosen", standing.chosen());
-        map.put("score", standing.score().points());
-        map.put("contributions", value(standing.weights()));
+        map.put("node", rating.node());
+        map.put("chosen", rating.chosen());
+        map.put("score", rating.score().points());
+        map.put("contributions", value(rating.weights()));
         var untried =
                 Optional.of(
                         "`--why-not %s=%s` tries what would change it."
-                                .formatted(resource, standing.node()));
+                                .formatted(resource, rating.node()));
         map.put(
                 "obstacles",
-                standing.obstacles().stream().map(it -> obstacle(it.reason(), untried)).toList());
+                rating.obstacles().stream().map(it -> obstacle(it.reason(), untried)).toList());
         return map;
     }
 
@@ -116,7 +116,7 @@ final class AnswersJson {
         return map;
     }
 
-    /// A member for each component of a record: `otherNode` is called `other-node`.
+    /// Returns a JSON member for each component of a record: `otherNode` becomes `other-node`.
     private static Map<String, Object> members(Record whole) {
         var map = new LinkedHashMap<String, Object>();
         Json.members(whole).forEach((name, it) -> map.put(dashed(name), value(it)));
@@ -140,7 +140,7 @@ final class AnswersJson {
         };
     }
 
-    /// `NodeUnfit` as `node-unfit`.
+    /// Converts a name such as `NodeUnfit` to `node-unfit`.
     static String dashed(String name) {
         return name.replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
     }

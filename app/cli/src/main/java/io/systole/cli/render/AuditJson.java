@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What would hurt one day, for programs.
+/// Converts the result of `systole audit` to maps for JSON and YAML output.
 public final class AuditJson {
     private AuditJson() {}
 
@@ -49,17 +49,17 @@ public final class AuditJson {
         return map;
     }
 
-    private static Map<String, Object> trial(EventImpact trial, Audit audit) {
+    private static Map<String, Object> trial(EventImpact impact, Audit audit) {
         var map = new LinkedHashMap<String, Object>();
-        map.put("event", trial.event());
-        map.put("host", trial.host());
-        map.put("policy", trial.policy());
-        map.put("interrupted", trial.outages().stream().map(Outage::resource).toList());
-        map.put("needlessly", audit.avoidable(trial).stream().map(Outage::resource).toList());
+        map.put("event", impact.event());
+        map.put("host", impact.host());
+        map.put("policy", impact.policy());
+        map.put("interrupted", impact.outages().stream().map(Outage::resource).toList());
+        map.put("needlessly", audit.avoidable(impact).stream().map(Outage::resource).toList());
         map.put(
                 "unpromoted",
-                trial.unpromoted().stream().map(EventImpact.Unpromoted::resource).toList());
-        map.put("stays", trial.stays().stream().map(HeldResource::resource).toList());
+                impact.unpromoted().stream().map(EventImpact.Unpromoted::resource).toList());
+        map.put("stays", impact.stays().stream().map(HeldResource::resource).toList());
         return map;
     }
 }

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// An audit for people: the verdict, the dangers, a row for each host, then the problems with a fix each, the worst first.
+/// Formats the result of `systole audit` as text: the verdict, the dangers, a row for each host, and then the problems with their
+/// fixes, worst first.
 public final class AuditText {
     private static final int MOST_PROBLEMS = 10;
 
@@ -84,7 +85,7 @@ public final class AuditText {
         return found + (count == 1 ? ": " : ". At worst, ") + worst + ".";
     }
 
-    /// None if `continuity` would keep a host from being emptied in their place.
+    /// Returns how many outages `continuity` would prevent; 0 if it would instead keep a host from being drained.
     private static int prevented(Audit audit) {
         return count(audit, Policy.CONTINUITY, EventImpact::stays)
                         > count(audit, audit.policy(), EventImpact::stays)
@@ -121,9 +122,9 @@ public final class AuditText {
     private static String table(Audit audit, Policy policy) {
         var rows = new LinkedHashMap<NodeName, List<String>>();
         for (HostScenario event : HostScenario.values())
-            for (EventImpact trial : audit.trials(event, policy))
-                rows.computeIfAbsent(trial.host(), it -> new ArrayList<>(List.of(it.value())))
-                        .add(cell(trial, audit.avoidable(trial).size()));
+            for (EventImpact impact : audit.trials(event, policy))
+                rows.computeIfAbsent(impact.host(), it -> new ArrayList<>(List.of(it.value())))
+                        .add(cell(impact, audit.avoidable(impact).size()));
         return Columns.of(
                 Stream.concat(
                                 Stream.of(List.of("HOST", "DRAINED", "LOST", "RETURNS")),
@@ -131,13 +132,13 @@ public final class AuditText {
                         .toList());
     }
 
-    private static String cell(EventImpact trial, int avoidable) {
+    private static String cell(EventImpact impact, int avoidable) {
         var parts = new ArrayList<String>();
-        int all = trial.outages().size();
+        int all = impact.outages().size();
         if (all > 0) parts.add(all + (all == 1 ? " outage" : " outages"));
         if (avoidable > 0) parts.add(all == 1 ? "avoidable" : avoidable + " avoidable");
-        if (!trial.stays().isEmpty()) parts.add(trial.stays().size() + " can't leave");
-        if (!trial.unpromoted().isEmpty()) parts.add("no primary");
+        if (!impact.stays().isEmpty()) parts.add(impact.stays().size() + " can't leave");
+        if (!impact.unpromoted().isEmpty()) parts.add("no primary");
         return parts.isEmpty() ? "none" : String.join(", ", parts);
     }
 }

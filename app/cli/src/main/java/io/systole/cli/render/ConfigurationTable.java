@@ -7,19 +7,19 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The changes of the configuration, a line for each setting.
+/// Formats the table of `systole config history`, with a line for each changed setting.
 public final class ConfigurationTable {
     private ConfigurationTable() {}
 
-    /// @param zone in which times are shown
-    /// @param isWhole with Systole's own bookkeeping
-    public static String of(ConfigurationHistory history, ZoneId zone, boolean isWhole) {
+    /// @param zone the time zone for display
+    /// @param showsAll whether to include Systole's own bookkeeping entries
+    public static String of(ConfigurationHistory history, ZoneId zone, boolean showsAll) {
         var time = new HistoryText(zone);
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("N", "WHEN", "WHO", "WHAT"));
         int folded = 0;
         for (Change change : history.changes()) {
-            List<String> lines = isWhole ? change.changes() : change.edits();
+            List<String> lines = showsAll ? change.changes() : change.edits();
             if (rows.size() == 1) lines = List.of("the oldest configuration of this time");
             else if (change.changes().isEmpty())
                 lines = List.of("no setting, only order, ids or comments");

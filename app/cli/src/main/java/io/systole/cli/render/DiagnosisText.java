@@ -6,7 +6,7 @@ import io.systole.control.text.Display;
 import io.systole.control.text.WrappedText;
 import java.util.List;
 
-/// The findings of a checkup, the worst first, each with what fixes it.
+/// Formats the findings of `systole doctor` as text, worst first, each with its fix.
 public final class DiagnosisText {
     private DiagnosisText() {}
 

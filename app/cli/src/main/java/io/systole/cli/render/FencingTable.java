@@ -7,11 +7,11 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Which hosts can be fenced, a line each.
+/// Formats the table of `systole fence status`: each host with its fence devices and its last fencing.
 public final class FencingTable {
     private FencingTable() {}
 
-    /// @param zone in which times are shown
+    /// @param zone the time zone for display
     public static String of(List<HostFencing> hosts, ZoneId zone) {
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("HOST", "DEVICES", "LAST FENCED"));

@@ -24,9 +24,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// Decisions of the past: a table with a row for each movement, a decision with all its reasons, or the same as data.
+/// Formats the output of `systole history`: a table with a row for each movement, one decision with all its reasons, or maps for
+/// JSON and YAML.
 ///
-/// @param zone in which times are told to people
+/// @param zone the time zone for display
 public record HistoryText(ZoneId zone) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
@@ -35,7 +36,7 @@ public record HistoryText(ZoneId zone) {
         return TIME.format(moment.atZone(zone));
     }
 
-    // ---- For people.
+    // ---- Text.
 
     private record Row(String number, Instant at, String what, String why) {}
 
@@ -89,7 +90,7 @@ public record HistoryText(ZoneId zone) {
         return Columns.of(cells);
     }
 
-    /// A paragraph, unless there are none.
+    /// Returns a paragraph with a line for each event; an empty string if there are none.
     public String renderHosts(List<HostEvent> events) {
         var text = new StringBuilder();
         for (HostEvent event : events)
@@ -134,7 +135,7 @@ public record HistoryText(ZoneId zone) {
         return text.toString();
     }
 
-    /// Reports when this host did not listen; empty if it always did.
+    /// Returns a warning about the periods in which this host did not record; empty if there are none.
     public Optional<String> renderGaps(List<Gap> gaps) {
         if (gaps.isEmpty()) return Optional.empty();
         Gap last = gaps.getLast();
@@ -195,7 +196,7 @@ public record HistoryText(ZoneId zone) {
         return Math.max(0, took.plusMillis(500).toSeconds());
     }
 
-    // ---- For programs.
+    // ---- JSON and YAML.
 
     public static Map<String, Object> data(ExplainedHistory history) {
         var json = new LinkedHashMap<String, Object>();

@@ -10,7 +10,8 @@ import io.systole.simulator.remedy.Fix;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What a plan means for everything that runs, for programs.
+/// Converts the impact of a plan on running resources (live migrations, outages, holds) for the JSON output of
+/// `systole simulate`.
 final class ImpactJson {
     private ImpactJson() {}
 

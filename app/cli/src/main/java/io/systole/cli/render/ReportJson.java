@@ -19,18 +19,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The simulation report as JSON.
+/// Converts the report of `systole simulate` to maps and records for JSON and YAML output.
 ///
-/// `docs/reference/simulate-json.md` describes every member; a test holds the two together.
+/// `docs/reference/simulate-json.md` describes every member, and a test keeps the two consistent.
 public final class ReportJson {
-    /// Members may be added under this name; nothing that is there changes its meaning or goes away.
+    /// The schema's name. Under this name members may be added, but none is removed or changes its meaning.
     public static final String SCHEMA = "systole.simulate/1";
 
     private ReportJson() {}
 
-    /// @param problems   what is wrong with the document
-    /// @param answers    to include
-    /// @param withScores also every score placement looked at, line by line
+    /// @param problems   the validation problems of the CIB
+    /// @param answers    the explanations to include
+    /// @param withScores whether to include every score that placement considered, line by line
     public static Map<String, Object> data(
             SimulationReport report, List<Problem> problems, Answers answers, boolean withScores) {
         var all = new LinkedHashMap<String, Object>();
@@ -142,7 +142,7 @@ public final class ReportJson {
         };
     }
 
-    /// A map, because `why-not` can't be the name of a component. The same holds for `next-role` below.
+    /// Returns a map, because `why-not` can't be the name of a record component. The same holds for `next-role` below.
     private static Map<String, Object> plan(Schedule schedule, Answers answers) {
         var summary = schedule.explanation().summary();
         var causes = schedule.explanation().causes();

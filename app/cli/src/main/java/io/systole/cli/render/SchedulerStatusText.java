@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Which scheduler runs on each host: a sentence, a table, and what to do next; or the same as data.
+/// Formats the output of `systole scheduler status`: a summary, a table of each host's scheduler and the next step, or maps for
+/// JSON and YAML.
 public final class SchedulerStatusText {
     private SchedulerStatusText() {}
 

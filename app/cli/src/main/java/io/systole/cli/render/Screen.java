@@ -2,7 +2,7 @@ package io.systole.cli.render;
 
 import java.util.List;
 
-/// Fills a terminal with a text, in place of the one before.
+/// Adds the ANSI escape sequences that make a text replace the terminal's content, for `systole status --watch`.
 public final class Screen {
     private static final String HOME = "\u001b[H";
     private static final String CLEAR_LINE = "\u001b[K\n";

@@ -7,11 +7,11 @@ import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 import tools.jackson.dataformat.yaml.util.StringQuotingChecker;
 
-/// Writes the same values as [Json] as YAML.
+/// Serializes the values that [Json] accepts as YAML, for `-o yaml`.
 public final class Yaml {
     private Yaml() {}
 
-    /// Jackson's own choice leaves texts unquoted that readers take for times or numbers.
+    /// Decides which strings are quoted. Jackson's default leaves strings unquoted that parsers take for times or numbers.
     private static final class Quoting extends StringQuotingChecker {
         private static final long serialVersionUID = 1;
         private static final Pattern PLAIN =
@@ -37,7 +37,7 @@ public final class Yaml {
                         .enable(YAMLWriteFeature.INDENT_ARRAYS_WITH_INDICATOR)
                         .stringQuotingChecker(new Quoting());
         String text = Json.write(value, format.build(), ObjectWriteContext.empty());
-        // It indents the outermost list too.
+        // Jackson also indents the outermost list.
         return text.startsWith("  ") ? text.indent(-2) : text;
     }
 }

@@ -1,6 +1,6 @@
-/// Pure text out: reports and plans as JSON, columns, colours.
+/// Formats the results of commands as text, JSON or YAML.
 ///
-/// Reads values, opens nothing, prints nothing.
+/// It does no I/O: it takes values, and returns strings and maps.
 @NullMarked
 package io.systole.cli.render;
 

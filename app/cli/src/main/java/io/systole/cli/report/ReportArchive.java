@@ -12,7 +12,7 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/// A new `.tar.gz` file that only its owner can read. It is deleted if it is closed before it is finished.
+/// Writes the `.tar.gz` file of `systole report`, which only its owner can read. Closing it before [#finish] deletes the file.
 final class ReportArchive implements Closeable {
     private final Path file;
     private final TarArchiveOutputStream tar;

@@ -35,7 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Gathers the parts of a bug report, and masks their secrets. A part that can't be had is noted, and the others are written all the same.
+/// Collects the parts of a bug report for `systole report`, and masks their secrets. An unavailable part is listed as missing,
+/// and the others are still written.
 final class ReportCollector {
     private static final String INPUTS = "var/lib/pacemaker/pengine";
     private static final String PACEMAKER_LOG = "var/log/pacemaker/pacemaker.log";
@@ -55,7 +56,7 @@ final class ReportCollector {
     private final Path root;
     private final List<String> missing = new ArrayList<>();
 
-    /// By file name. They are written last, because each CIB may reveal a secret that they quote.
+    /// The logs and reports, by file name. They are written last, because each CIB may reveal a secret that they quote.
     private final Map<String, String> texts = new LinkedHashMap<>();
 
     private final Set<String> maskedConfigurations = new HashSet<>();
@@ -119,7 +120,7 @@ final class ReportCollector {
         }
     }
 
-    /// Without a cluster, the configuration that Pacemaker has stored stands in.
+    /// Adds the live CIB and the hosts' reports or, if no cluster answers, the CIB that Pacemaker has stored on disk.
     private void addCluster(ClusterAccess access) throws IOException {
         try {
             OperatedCluster cluster = access.connect();
@@ -147,7 +148,8 @@ final class ReportCollector {
         }
     }
 
-    /// What can't be read can't be masked, and so is left out. The reader's message might quote it.
+    /// Adds a CIB file. An unparsable one is left out because it can't be masked, and so is the parser's message, which might
+    /// quote it.
     private void addFile(Path file, String name) throws IOException {
         try {
             var cib = CibFiles.read(file.toString(), new PrintWriter(Writer.nullWriter())).cib();
@@ -167,7 +169,7 @@ final class ReportCollector {
             archive.add(
                     name, CibWriter.write(CibMasking.of(TreeEdit.withoutComments(document), now)));
         } catch (RuntimeException bug) {
-            // The fault that is to be reported may be this very one.
+            // This may be the very bug that the user wants to report.
             missing.add(
                     "%s: its secrets can't be masked (%s at %s)"
                             .formatted(

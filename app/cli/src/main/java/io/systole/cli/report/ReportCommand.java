@@ -39,7 +39,7 @@ public final class ReportCommand extends Command {
     private final Path root;
     private final String version;
 
-    /// @param root of the file system
+    /// @param root the root directory of the file system
     /// @param version as `systole --version` prints it
     public ReportCommand(ClusterAccess access, Programs programs, Path root, String version) {
         this.access = access;
@@ -89,7 +89,7 @@ public final class ReportCommand extends Command {
         return Path.of("systole-report-" + time + ".tar.gz");
     }
 
-    /// Java names only the file in these exceptions.
+    /// Returns the cause in words, because the messages of these exceptions name only the file.
     static String cause(IOException failure) {
         return switch (failure) {
             case FileAlreadyExistsException _ -> "it exists already";

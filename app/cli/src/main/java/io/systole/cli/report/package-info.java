@@ -1,4 +1,4 @@
-/// `systole report`: gathers what a bug report needs into one archive, without secrets.
+/// `systole report`: collects versions, CIBs and logs into one archive for a bug report, with secrets masked.
 @NullMarked
 package io.systole.cli.report;
 

@@ -55,17 +55,17 @@ public final class BalanceCommand extends ClusterCommand {
                 exitCode);
     }
 
-    /// Each move after the first is planned again, because the cluster has had minutes to change.
+    /// Executes the moves. Each after the first is planned again, because the cluster has had minutes to change.
     private int move(
             OperatedCluster cluster,
             RequestExecution execution,
             BalancePlan plan,
             List<BalanceMove> made)
             throws InterruptedException {
-        Instant latest = change.latest(cluster.now());
+        Instant deadline = change.latest(cluster.now());
         var moved = new HashSet<String>();
         for (int i = 0; i < plan.moves().size(); i++) {
-            if (execution.follower().until(BalanceCommand::idle, latest)
+            if (execution.follower().until(BalanceCommand::idle, deadline)
                     instanceof Progress.UnderWay)
                 throw new Failure(Failure.TIMEOUT, "Timed out. No further VM is moved.");
             ClusterView view = cluster.view();
@@ -82,7 +82,7 @@ public final class BalanceCommand extends ClusterCommand {
                 execution.print(move.request().meanwhile());
                 break;
             }
-            int exitCode = execution.follow(move.request(), latest);
+            int exitCode = execution.follow(move.request(), deadline);
             if (exitCode != CommandLine.ExitCode.OK) return exitCode;
             made.add(move);
             moved.addAll(ResourceSettings.primitives(view.document(), move.resource()));

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The options of commands that change a cluster.
+/// The options that commands which change a cluster share, such as `--plan`, `--yes`, `--reason`, `--no-wait` and `--timeout`.
 public final class ChangeOptions {
     public final Flag plan;
     public final Flag yes;
@@ -37,12 +37,12 @@ public final class ChangeOptions {
         display = DisplayOptions.of(options);
     }
 
-    /// For commands whose migrations are checked first.
+    /// Adds `--force` for commands whose migrations have prechecks.
     public ChangeOptions withForce(Options options) {
         return withForce(options, "Migrate even if a target lacks a definition, disk or bridge.");
     }
 
-    /// For commands that stop or start a VM.
+    /// Adds `--force` for commands that stop or start a VM.
     public ChangeOptions withForcedLoss(Options options) {
         return withForce(
                 options,
@@ -70,7 +70,7 @@ public final class ChangeOptions {
                         "How long to wait, as 90s, 10m or 2h (default: as long as it takes).");
     }
 
-    /// When to stop waiting.
+    /// Returns the deadline that `--timeout` sets, or `Instant.MAX` without it.
     public Instant latest(Instant now) {
         return timeout.map(it -> latest(it, now)).orElse(Instant.MAX);
     }
@@ -79,7 +79,7 @@ public final class ChangeOptions {
         return timeout.given().map(text -> now.plus(duration(text))).orElse(Instant.MAX);
     }
 
-    /// The value of `--timeout`.
+    /// Parses the value of `--timeout`.
     static Duration duration(String text) {
         return Interval.parse(text)
                 .orElseThrow(() ->

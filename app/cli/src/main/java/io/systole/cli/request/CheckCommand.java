@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// `systole check`: sets, runs or removes the check of a VM's service.
+/// `systole check`: sets, runs or removes the service check of a VM.
 public final class CheckCommand extends ClusterCommand {
     private final Value<String> vm = options.unnamed("1", String.class, "VM", "The VM.");
     private final Value<String> spec =
@@ -81,13 +81,14 @@ public final class CheckCommand extends ClusterCommand {
         requireScriptOnRemoteNode(cluster, name);
         int exitCode = execution.run(new CheckService(name, Optional.of(check)));
         if (exitCode != 0 || change.plan.isGiven() || change.noWait.isGiven()) return exitCode;
-        // A mistake in the check should not wait for the next migration to show.
+        // Run it now, so that a mistake in the check shows before the next migration.
         Result result = run(cluster, name, check);
         execution.print(result.sentence());
         return result.failure().isPresent() ? ExitCodes.UNHEALTHY : 0;
     }
 
-    /// A remote node has no systoled to report, and a VM that runs there without the script would be restarted.
+    /// Refuses if the VM runs on a remote node without the check's script, because it would be restarted. Such a node has no
+    /// `systoled` to report that.
     private static void requireScriptOnRemoteNode(OperatedCluster cluster, String name) {
         var read = List.of(new DomainHosts.Call(DomainHosts.Verb.READ, ServiceCheck.SCRIPT));
         for (NodeName host : ActiveOnHost.hosts(cluster.document(), name))

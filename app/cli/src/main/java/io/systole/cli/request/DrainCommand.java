@@ -7,7 +7,7 @@ import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Values;
 import io.systole.control.request.Request;
 
-/// `systole drain`: empties hosts live.
+/// `systole drain`: puts hosts in standby, so that their VMs migrate away live.
 public final class DrainCommand extends ClusterCommand {
     private final Values<String> hosts = options.unnamedList("HOST", "The hosts to empty.");
     private final Options.Flag partly =

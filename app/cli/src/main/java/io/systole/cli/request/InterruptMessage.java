@@ -1,6 +1,6 @@
 package io.systole.cli.request;
 
-/// Printed if the command is interrupted (Ctrl-C) before it is closed.
+/// Prints a message if the command is interrupted (Ctrl-C) before this object is closed.
 public final class InterruptMessage implements AutoCloseable {
     private volatile boolean isOver;
 
@@ -8,14 +8,14 @@ public final class InterruptMessage implements AutoCloseable {
         this(sentence, () -> {});
     }
 
-    /// @param last done after it is printed, in another thread
-    public InterruptMessage(String sentence, Runnable last) {
+    /// @param cleanup runs after the message is printed, in another thread
+    public InterruptMessage(String sentence, Runnable cleanup) {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> {
                             if (isOver) return;
                             System.err.println("\nStopped watching. " + sentence);
-                            last.run();
+                            cleanup.run();
                         }));
     }
 

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
 
-/// `systole pin` and `systole avoid`: lasting wishes about the host of a VM.
+/// `systole pin` and `systole avoid`: create a location constraint that keeps a VM on a host, or away from it.
 public final class PinCommand extends ClusterCommand {
     @FunctionalInterface
     private interface Wish {

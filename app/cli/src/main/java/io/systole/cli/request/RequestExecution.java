@@ -27,7 +27,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
-/// Carries out a request: shows the plan, asks before an outage, changes the cluster, and reports until the request is complete.
+/// Executes an operator's request for a command: shows the plan, asks for consent to outages, changes the CIB, and prints
+/// progress until the request is complete. Most commands that change the cluster use it.
 public final class RequestExecution implements RequestSubmission.Requester {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
 
@@ -42,7 +43,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
     private List<String> agreed = List.of();
     private List<ChangePlan.OverriddenPin> overridden = List.of();
 
-    /// With JSON output, events are written to the standard error, so that the output is one JSON value.
+    /// With JSON or YAML output, events go to standard error, so that standard output is a single value.
     public RequestExecution(
             OperatedCluster cluster, ChangeOptions options, ClusterCommand command) {
         this.cluster = cluster;
@@ -53,12 +54,12 @@ public final class RequestExecution implements RequestSubmission.Requester {
         this.follower = new ProgressWatcher(cluster, this::print);
     }
 
-    /// What a command does outside the CIB. Nothing of it happens with `--plan`, or without consent.
+    /// Hooks for work that a command does outside the CIB. They don't run with `--plan`, or without consent.
     public interface Steps {
-        /// Is repeated if the configuration has changed meanwhile.
+        /// Runs before the CIB is changed, and again if the configuration has changed meanwhile.
         default void beforeChange() throws InterruptedException {}
 
-        /// Also if an earlier command has made the change.
+        /// Runs after the CIB is changed, even if an earlier command made the change.
         default void afterChange() throws InterruptedException {}
     }
 
@@ -69,12 +70,12 @@ public final class RequestExecution implements RequestSubmission.Requester {
 
     public int run(Request request) throws InterruptedException {
         if (options.plan.isGiven()) return showPlan(request);
-        Instant latest = options.latest(cluster.now());
+        Instant deadline = options.latest(cluster.now());
         follower.scope().add(request, cluster.document());
         Optional<String> objection = request.objection(cluster.document(), isForced());
         objection.ifPresent(this::print);
         if (objection.isEmpty()) {
-            if (!isReady(request, latest))
+            if (!isReady(request, deadline))
                 throw new Failure(Failure.TIMEOUT, "Timed out. Nothing has been changed.");
             RequestSubmission.submit(cluster, request, options.reason.given(), this)
                     .ifPresent(RequestExecution::fail);
@@ -86,7 +87,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
                 print(request.meanwhile());
             return CommandLine.ExitCode.OK;
         }
-        int exitCode = follow(request, latest);
+        int exitCode = follow(request, deadline);
         answer.print(options.layout.render(cluster::status));
         answer.flush();
         return exitCode;
@@ -106,12 +107,12 @@ public final class RequestExecution implements RequestSubmission.Requester {
         return refusal.isPresent() ? ExitCodes.BLOCKED : ExitCodes.of(plan.verdict());
     }
 
-    private boolean isReady(Request request, Instant latest) throws InterruptedException {
+    private boolean isReady(Request request, Instant deadline) throws InterruptedException {
         if (options.noWait.isGiven()
                 && request.ready(cluster.view()) instanceof Progress.UnderWay(var obstacle))
             throw new Failure(ExitCodes.BLOCKED, obstacle);
         try (var _ = new InterruptMessage("Nothing has been changed.")) {
-            return !(follower.until(request::ready, latest) instanceof Progress.UnderWay);
+            return !(follower.until(request::ready, deadline) instanceof Progress.UnderWay);
         }
     }
 
@@ -167,13 +168,13 @@ public final class RequestExecution implements RequestSubmission.Requester {
         return true;
     }
 
-    /// Earlier answers don't count for the next question.
+    /// Discards earlier consent, so that the operator is asked again.
     public void forgetConsent() {
         agreed = List.of();
         overridden = List.of();
     }
 
-    /// The same for resources that leave the hosts to which they are pinned.
+    /// Like [#agree], but for resources that would leave the hosts to which they are pinned.
     public boolean agreeToOverride(List<ChangePlan.OverriddenPin> pins) {
         if (options.yes.isGiven() || overridden.containsAll(pins)) return false;
         String names =
@@ -196,11 +197,11 @@ public final class RequestExecution implements RequestSubmission.Requester {
 
     // ---- The progress.
 
-    int follow(Request request, Instant latest) throws InterruptedException {
+    int follow(Request request, Instant deadline) throws InterruptedException {
         follower.scope().add(request, cluster.document());
         try (var _ = new InterruptMessage(request.meanwhile())) {
             int exitCode =
-                    switch (follower.untilChecked(request::progress, latest)) {
+                    switch (follower.untilChecked(request::progress, deadline)) {
                         case Progress.Done(var sentence) -> {
                             print(sentence);
                             yield CommandLine.ExitCode.OK;
@@ -224,7 +225,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
 
     /// Reports the unhealthy VMs, and returns the exit code.
     ///
-    /// @param withEarlier also of those of the request that were unhealthy before
+    /// @param withEarlier whether to include the request's VMs that were unhealthy before
     public int withFailedChecks(int exitCode, boolean withEarlier) {
         List<String> failed = follower.failedChecks(withEarlier);
         failed.forEach(this::print);

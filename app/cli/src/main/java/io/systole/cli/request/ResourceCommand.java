@@ -9,7 +9,7 @@ import io.systole.control.text.NameLookup;
 import java.util.List;
 import java.util.function.Function;
 
-/// A command that changes a single resource, such as `systole stop VM`.
+/// A generic command that submits a request for a single resource, such as `systole stop VM`.
 public final class ResourceCommand extends ClusterCommand {
     private final Function<String, Request> request;
     private final Value<String> resource =

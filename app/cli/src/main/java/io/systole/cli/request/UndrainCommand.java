@@ -7,7 +7,7 @@ import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Values;
 import io.systole.control.request.Request;
 
-/// `systole undrain`: puts hosts back in service, and their VMs back on them.
+/// `systole undrain`: puts hosts back in service, and migrates their VMs back.
 public final class UndrainCommand extends ClusterCommand {
     private final Values<String> hosts =
             options.unnamedList("HOST", "The hosts to put back in service.");

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
-/// `systole wait`: returns when the cluster is at rest, and says what is wrong then.
+/// `systole wait`: waits until the cluster is idle, and reports the problems that remain.
 public final class WaitCommand extends ClusterCommand {
     private final Value<String> timeout = ChangeOptions.timeout(options);
     private final OutputFormat.Choice layout = OutputFormat.option(options);
@@ -41,34 +41,34 @@ public final class WaitCommand extends ClusterCommand {
     public Integer call() throws InterruptedException {
         var cluster = connect();
         Display words = display.display();
-        IdleWait rest =
+        IdleWait result =
                 IdleWait.await(
                         cluster,
                         ChangeOptions.latest(timeout, cluster.now()),
                         access()::isIdle,
-                        news -> {
-                            err().println(words.localized(news));
+                        message -> {
+                            err().println(words.localized(message));
                             err().flush();
                         });
-        print(layout.render(() -> rest, () -> words.localized(text(rest)) + "\n"));
-        if (!rest.atRest()) return Failure.TIMEOUT;
-        return rest.troubles().stream()
+        print(layout.render(() -> result, () -> words.localized(text(result)) + "\n"));
+        if (!result.atRest()) return Failure.TIMEOUT;
+        return result.troubles().stream()
                 .mapToInt(WaitCommand::exitCode)
                 .max()
                 .orElse(CommandLine.ExitCode.OK);
     }
 
-    private static String text(IdleWait rest) {
-        if (rest.waitingFor().isPresent()) return "Timed out. " + rest.waitingFor().get();
-        return rest.troubles().isEmpty()
+    private static String text(IdleWait result) {
+        if (result.waitingFor().isPresent()) return "Timed out. " + result.waitingFor().get();
+        return result.troubles().isEmpty()
                 ? "The cluster is at rest."
-                : rest.troubles().stream()
+                : result.troubles().stream()
                         .map(it -> it.sentence().replaceAll("\\s*\\R\\s*", " "))
                         .collect(Collectors.joining("\n"));
     }
 
-    private static int exitCode(ClusterProblem trouble) {
-        return switch (trouble.kind()) {
+    private static int exitCode(ClusterProblem problem) {
+        return switch (problem.kind()) {
             case IN_DOUBT, DOWN, HELD -> ExitCodes.BLOCKED;
             case UNHEALTHY -> ExitCodes.UNHEALTHY;
         };

@@ -30,24 +30,28 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The documents in directories and archives, in the order of their time. Numbers wrap round and copies lose their dates, so the first
-/// line of each file is read to sort them, and the whole file when its turn comes.
+/// Reads the saved scheduler inputs in directories and archives in chronological order, for `systole review`. File numbers wrap
+/// around and copies lose their dates, so it first reads the beginning of each file to sort them, and later each whole file in
+/// turn.
 final class InputFiles {
-    /// Of compressed files out of archives. An archive with more is read again for each further portion.
+    /// How many bytes of compressed files from archives are kept in memory. An archive with more is read again for each batch.
     static final int HELD_BYTES = 32_000_000;
 
-    /// After so many inputs. The serial collector would let old documents fill the whole heap first.
+    /// The number of inputs between explicit garbage collections. Otherwise the serial collector lets old CIBs fill the whole
+    /// heap.
     private static final int COLLECTION = 200;
 
     private static final int DRAWING = 20;
 
-    /// @param source the argument in which it was found
+    /// The location and the sort keys of one file.
+    ///
+    /// @param source the command-line argument in which it was found
     /// @param heldSize 0 for a file that can be opened by its name
-    /// @param at none for a document that no scheduler has saved
+    /// @param at empty for a CIB that is not a saved scheduler input
     private record Head(
             Path source, String name, int heldSize, Optional<Instant> at, CibVersion version) {}
 
-    /// What a worker hands back.
+    /// The result of a worker thread: a value, or the problems that prevented it.
     private record Read<T>(Optional<T> value, List<InputProblem> flaws) {
         static <T> Read<T> of(T value) {
             return new Read<>(Optional.of(value), List.of());
@@ -89,7 +93,7 @@ final class InputFiles {
                         .thenComparing(Head::name, NaturalOrder.INSTANCE));
     }
 
-    /// Copies of an input come one after the other.
+    /// Passes each input to the reader in chronological order. Copies of an input are adjacent.
     void forEach(Consumer<SavedInput> reader) {
         try (var work = new OrderedWork<Read<SavedInput>>(read -> take(read).ifPresent(reader))) {
             for (int done = 0; done < inputs.size(); done++) {
@@ -101,7 +105,7 @@ final class InputFiles {
         }
     }
 
-    /// The newest document that is no input, such as the `cib.xml` of a report, if it is newer than this input.
+    /// Returns the newest CIB that is not a saved input, such as the `cib.xml` of a report, if it is newer than `last`.
     Optional<SavedInput> after(SavedInput last) {
         return others.stream()
                 .filter(it -> it.version().compareTo(CibVersion.of(last.document())) > 0)
@@ -148,7 +152,7 @@ final class InputFiles {
                                                 CibVersion.of(root))));
     }
 
-    /// Old versions of Pacemaker don't note the time.
+    /// Returns when the input was saved. Old versions of Pacemaker don't record that, so the last operation's time stands in.
     private Optional<Instant> savedAt(SearchResult.Text file, Element root) {
         var noted = time(root, "execution-date");
         if (noted.isPresent() || !CibFileSearch.isSavedInput(file.name())) return noted;

@@ -1,6 +1,6 @@
 package io.systole.cli.review;
 
-/// Something about the files for which a review may be incomplete.
+/// A problem with the input files that may make the result of `systole review` incomplete.
 public record InputProblem(Kind kind, String text) {
     public enum Kind {
         DAMAGED("A file can't be read."),

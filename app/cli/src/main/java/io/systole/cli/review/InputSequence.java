@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/// Watches the inputs go by in the order of their time, and notices copies and gaps. Each host numbers each series by itself.
+/// Detects duplicates, gaps and a wrong order in the saved scheduler inputs that `systole review` reads chronologically. Each
+/// host numbers each series (`pe-input`, `pe-warn`, `pe-error`) separately.
 final class InputSequence {
     enum Position {
         NEXT,
@@ -26,7 +27,8 @@ final class InputSequence {
     private static final Pattern NAME =
             Pattern.compile("(.*)(pe-(?:input|warn|error)-)(\\d{1,9})(\\.[^/]*)?");
 
-    /// @param owner a directory or a coordinator: the inputs of one host may be spread over reports, and one directory may hold those of all
+    /// @param owner a directory or a DC: the inputs of one host may be spread over reports, and one directory may hold those of
+    ///              all hosts
     private record Series(String owner, String prefix) {}
 
     private record Numbered(int number, Instant at) {}
@@ -57,7 +59,7 @@ final class InputSequence {
         return gap.isPresent() ? Position.AFTER_GAP : Position.NEXT;
     }
 
-    /// Only the coordinator saves inputs.
+    /// Returns a problem that names the hosts from which there is no input, if any. Only the DC saves inputs.
     Optional<InputProblem> hostsWithoutInputs() {
         var hosts =
                 last.stream()
@@ -73,7 +75,7 @@ final class InputSequence {
                                 .formatted(String.join(" or ", hosts))));
     }
 
-    /// A report masks secrets, so a copy need not have the same text.
+    /// Compares time, version and DC only, because a report masks secrets and a copy need not have the same text.
     private static boolean isCopy(SavedInput one, SavedInput other) {
         return one.at().equals(other.at())
                 && CibVersion.of(one.document()).equals(CibVersion.of(other.document()))
@@ -127,7 +129,7 @@ final class InputSequence {
                                         words.time(now.at()))));
     }
 
-    /// A series begins again with 0 or 1, depending on the version of Pacemaker.
+    /// Returns the next expected number. A series wraps around to 0 or 1, depending on the version of Pacemaker.
     private static int expected(Numbered before, Numbered now) {
         return now.number() >= before.number() ? before.number() + 1 : 1;
     }

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.Collection;
 import java.util.function.Function;
 
-/// A piece of HTML or SVG. Whatever else is put into it becomes text.
+/// A fragment of HTML or SVG for the report of `systole review`. Inserted values are escaped unless they are `Markup` themselves.
 record Markup(String source) {
     static final Markup NOTHING = new Markup("");
 

@@ -9,7 +9,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Works on all processors, and hands the results to the calling thread in the order of the tasks. Only a few are held at a time.
+/// Runs tasks on a thread pool, and passes their results to a consumer on the calling thread, in submission order. Only a few
+/// tasks are pending at a time.
 final class OrderedWork<T> implements AutoCloseable {
     /// More threads would only wait for the one that takes the results.
     private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());

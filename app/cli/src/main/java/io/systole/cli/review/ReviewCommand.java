@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 
-/// `systole review`: what was interrupted in the past, from the scheduler's saved inputs alone.
+/// `systole review`: finds and explains past outages, using only the inputs that Pacemaker's scheduler has saved.
 public final class ReviewCommand extends Command {
     static final String DEFAULT_DIRECTORY = "/var/lib/pacemaker/pengine";
 
@@ -68,16 +68,16 @@ public final class ReviewCommand extends Command {
 
     @Override
     public Integer call() {
-        var words = new ReviewSentences(ZoneId.systemDefault());
-        ReviewReport report = anonymous.isGiven() ? read(words).anonymous() : read(words);
-        var text = new ReviewText(words);
+        var sentences = new ReviewSentences(ZoneId.systemDefault());
+        ReviewReport report = anonymous.isGiven() ? read(sentences).anonymous() : read(sentences);
+        var text = new ReviewText(sentences);
         print(
                 show.given()
                         .map(number -> one(report.review(), number, text))
                         .orElseGet(() ->
                                 layout.render(
                                         () -> ReviewJson.of(report), () -> text.all(report))));
-        html.given().ifPresent(file -> CibFiles.write(file, new ReviewPage(words).of(report)));
+        html.given().ifPresent(file -> CibFiles.write(file, new ReviewPage(sentences).of(report)));
         return CommandLine.ExitCode.OK;
     }
 
@@ -92,14 +92,14 @@ public final class ReviewCommand extends Command {
                 () -> ReviewJson.row(review, number), () -> text.one(all.get(number - 1)));
     }
 
-    private ReviewReport read(ReviewSentences words) {
+    private ReviewReport read(ReviewSentences sentences) {
         List<String> names =
                 sources.given().isEmpty() ? List.of(DEFAULT_DIRECTORY) : sources.given();
         if (names.contains("")) throw new Failure(Failure.NO_INPUT, "The file name is empty.");
         Optional<StockComparison> comparison =
                 compare.isGiven() ? Optional.of(StockComparison.ofThisHost()) : Optional.empty();
         try (var progress = ProgressBar.onTerminal()) {
-            return new ReviewRun(words, comparison)
+            return new ReviewRun(sentences, comparison)
                     .over(names.stream().map(Path::of).toList(), InputFiles.HELD_BYTES, progress);
         } catch (InvalidPathException failure) {
             throw new Failure(

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// A report for programs.
+/// The JSON and YAML output of `systole review`.
 public record ReviewJson(
         String format,
         Instant from,
@@ -23,7 +23,7 @@ public record ReviewJson(
         List<InputProblem> flaws,
         Optional<ReviewReport.Comparison> comparison) {
 
-    /// @param number for `--show`
+    /// @param number the number that `--show` takes
     public record Row(
             int number,
             String resource,
@@ -57,21 +57,21 @@ public record ReviewJson(
 
     static Row row(Review review, int number) {
         PastInterruption it = review.interruptions().get(number - 1);
-        InterruptionAssessment diagnosis = it.diagnosis();
+        InterruptionAssessment assessment = it.diagnosis();
         return new Row(
                 number,
                 it.resource(),
                 it.host(),
-                diagnosis.kind(),
+                assessment.kind(),
                 it.onlyPlanned(),
                 it.began(),
                 it.end(),
                 it.length().map(ReviewSentences::seconds),
                 it.accuracy(),
                 ReviewSentences.what(it),
-                diagnosis.origin(),
-                diagnosis.because().stream().map(Cause.Line::sentence).toList(),
-                diagnosis.continuity(),
-                diagnosis.input());
+                assessment.origin(),
+                assessment.because().stream().map(Cause.Line::sentence).toList(),
+                assessment.continuity(),
+                assessment.input());
     }
 }

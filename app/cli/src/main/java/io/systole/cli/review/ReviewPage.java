@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A review as one file in the style of the web page. It has no script and loads nothing, so it can go by mail.
+/// Renders the result of `systole review` as one HTML file in the style of the web UI. It has no scripts and loads nothing, so it
+/// can be sent by mail.
 record ReviewPage(ReviewSentences words) {
     private static final int MOST_EPISODES = 30;
 
@@ -113,19 +114,19 @@ record ReviewPage(ReviewSentences words) {
     }
 
     private static Markup what(PastInterruption it) {
-        InterruptionAssessment diagnosis = it.diagnosis();
-        if (diagnosis.input().isEmpty()) return Markup.of("{}", ReviewSentences.what(it));
+        InterruptionAssessment assessment = it.diagnosis();
+        if (assessment.input().isEmpty()) return Markup.of("{}", ReviewSentences.what(it));
         return Markup.of(
                 "<details><summary>{}</summary>{}<p>{}</p></details>",
                 ReviewSentences.what(it),
                 Markup.each(
-                        diagnosis.because(),
+                        assessment.because(),
                         line ->
                                 Markup.of(
                                         "<p style='margin-left: {}em'>because {}</p>",
                                         line.depth(),
                                         line.sentence())),
-                diagnosis.input());
+                assessment.input());
     }
 
     private static String style() {

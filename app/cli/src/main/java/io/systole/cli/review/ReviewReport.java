@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// All that `systole review` has found.
+/// The result of `systole review`: the interruptions, the problems with the files, and the comparison with Pacemaker.
 ///
-/// @param copies files that repeat another input
+/// @param copies the number of files that duplicate another input
 public record ReviewReport(
         Review review, int copies, List<InputProblem> flaws, Optional<Comparison> comparison) {
     /// @param unanswered the inputs for which `crm_simulate` has no plan

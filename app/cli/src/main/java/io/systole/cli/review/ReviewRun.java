@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the inputs from their files to the review and to the comparison. Good for one report.
+/// Feeds the saved inputs from their files to a [ReviewBuilder] and to the optional [StockComparison]. An instance makes one
+/// report.
 final class ReviewRun {
     private final Set<InputProblem> flaws = new LinkedHashSet<>();
     private final InputSequence sequence;
@@ -22,8 +23,8 @@ final class ReviewRun {
     private @Nullable ReviewBuilder pass;
     private int copies;
 
-    ReviewRun(ReviewSentences words, Optional<StockComparison> comparison) {
-        this.sequence = new InputSequence(flaws::add, words);
+    ReviewRun(ReviewSentences sentences, Optional<StockComparison> comparison) {
+        this.sequence = new InputSequence(flaws::add, sentences);
         this.comparison = comparison;
     }
 

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// The sentences of a review, for the terminal and the page alike.
+/// Builds the sentences that the text and the HTML report of `systole review` share.
 record ReviewSentences(ZoneId zone) {
     private static final int MOST_FLAWS = 20;
 
-    /// @param numbers of its interruptions, from 1
+    /// @param numbers the numbers of its interruptions, counted from 1
     record Section(String title, List<Integer> numbers) {}
 
     String time(Instant moment) {
@@ -47,7 +47,8 @@ record ReviewSentences(ZoneId zone) {
                 .formatted(many(count, "time"));
     }
 
-    /// Nothing distinguishes a false alarm from a true one, so what rests on that is counted apart.
+    /// Says how many outages `continuity` would have avoided. Those that assume a false alarm are counted separately, because the
+    /// inputs don't distinguish a false alarm from a real failure.
     static List<String> outlook(Review review) {
         var lines = new ArrayList<String>();
         var healthy = review.happened(Kind.HEALTHY);
@@ -133,7 +134,7 @@ record ReviewSentences(ZoneId zone) {
                 .orElse("unknown");
     }
 
-    /// Rounded up, since hosts cut the fraction off the time at which a start began.
+    /// Returns the seconds rounded up, because hosts truncate the time at which a start began.
     static long seconds(Duration length) {
         return length.toSeconds() + 1;
     }
@@ -185,12 +186,12 @@ record ReviewSentences(ZoneId zone) {
     }
 
     static String alternative(PastInterruption it) {
-        ContinuityOutcome alternative = it.diagnosis().continuity();
+        ContinuityOutcome outcome = it.diagnosis().continuity();
         String root = it.diagnosis().origin().resource();
         String who = root.equals(it.resource()) ? "it" : root;
-        return switch (alternative.verdict()) {
+        return switch (outcome.verdict()) {
             case GOES_ON ->
-                    alternative
+                    outcome
                             .assumption()
                             .map(assumed -> goesOn(assumed, who))
                             .orElse("keeps running");
@@ -222,11 +223,11 @@ record ReviewSentences(ZoneId zone) {
         return lines;
     }
 
-    static List<String> flaws(List<InputProblem> flaws) {
+    static List<String> flaws(List<InputProblem> problems) {
         var lines =
-                new ArrayList<>(flaws.stream().limit(MOST_FLAWS).map(InputProblem::text).toList());
-        if (flaws.size() > MOST_FLAWS)
-            lines.add("And %d more of this kind.".formatted(flaws.size() - MOST_FLAWS));
+                new ArrayList<>(problems.stream().limit(MOST_FLAWS).map(InputProblem::text).toList());
+        if (problems.size() > MOST_FLAWS)
+            lines.add("And %d more of this kind.".formatted(problems.size() - MOST_FLAWS));
         return lines;
     }
 

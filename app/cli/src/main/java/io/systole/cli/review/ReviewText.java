@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A review for the terminal.
+/// Formats the result of `systole review` as text for the terminal.
 record ReviewText(ReviewSentences words) {
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
@@ -31,16 +31,16 @@ record ReviewText(ReviewSentences words) {
     }
 
     String one(PastInterruption it) {
-        InterruptionAssessment diagnosis = it.diagnosis();
+        InterruptionAssessment assessment = it.diagnosis();
         var lines =
                 new ArrayList<>(
                         List.of("%s: %s.".formatted(it.resource(), ReviewSentences.what(it))));
-        diagnosis
+        assessment
                 .because()
                 .forEach(line ->
                         lines.add("  ".repeat(line.depth() + 1) + "because " + line.sentence()));
         var rows = new ArrayList<List<String>>();
-        rows.add(row("Kind", ReviewSentences.title(diagnosis.kind())));
+        rows.add(row("Kind", ReviewSentences.title(assessment.kind())));
         rows.add(
                 row(
                         it.onlyPlanned() ? "Planned" : "Down since",
@@ -50,8 +50,8 @@ record ReviewText(ReviewSentences words) {
                         rows.add(row("Running again", words.time(end.at()) + " on " + end.host())));
         if (!it.onlyPlanned()) rows.add(row("Down for", ReviewSentences.length(it)));
         rows.add(row("Under continuity", ReviewSentences.alternative(it) + " (simulated)"));
-        if (diagnosis.input().isEmpty()) return lines(lines) + "\n" + Columns.of(rows);
-        rows.add(row("Input", diagnosis.input()));
+        if (assessment.input().isEmpty()) return lines(lines) + "\n" + Columns.of(rows);
+        rows.add(row("Input", assessment.input()));
         return lines(lines)
                 + "\n"
                 + Columns.of(rows)

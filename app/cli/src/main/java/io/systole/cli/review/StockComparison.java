@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Gives each input to the installed Pacemaker and to the policy `pacemaker`, and compares their actions.
+/// Schedules each saved input with the installed Pacemaker (`crm_simulate`) and with Systole's policy `pacemaker`, and compares
+/// their actions, for `systole review --compare`.
 final class StockComparison implements AutoCloseable {
     private record Answer(String input, Optional<List<String>> differences) {}
 
@@ -32,7 +33,7 @@ final class StockComparison implements AutoCloseable {
     private final List<String> unanswered = new ArrayList<>();
     private int same;
 
-    /// @param stock the graph for a document, if there is one
+    /// @param stock returns Pacemaker's transition graph for a CIB, if it produces one
     StockComparison(
             Function<Element, Optional<Element>> stock, Optional<PacemakerVersion> installed) {
         this.stock = stock;

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Draws each resource as a line with a gap for each interruption: over the whole time, and for single episodes on the bands of the
-/// hosts, as the web page does.
+/// Draws the SVG timelines of `systole review --html`. Each resource is a line with a gap for each interruption. One diagram
+/// covers the whole period; others show single episodes with a band for each host, as the web UI does.
 record Timeline(ReviewSentences words, Review review) {
     private static final int WIDTH = 1200;
     private static final int LEFT = 200;
@@ -29,10 +29,10 @@ record Timeline(ReviewSentences words, Review review) {
     private static final int TICKS = 4;
     private static final int LONGEST_LABEL = 30;
 
-    /// Seconds among months would not be seen.
+    /// The minimum width of a gap. Otherwise seconds would be invisible on a scale of months.
     private static final int NARROWEST_GAP = 8;
 
-    /// Of more resources than this only the interrupted ones are drawn.
+    /// With more resources than this, only the interrupted ones are drawn.
     private static final int MOST = 60;
 
     /// Interruptions with the same origin that begin within this time are drawn together.
@@ -92,7 +92,7 @@ record Timeline(ReviewSentences words, Review review) {
                 Markup.each(numbers, number -> gap(number, scale, y, y)));
     }
 
-    /// The numbers of interruptions that belong together, if one of them was of a healthy resource.
+    /// Groups the numbers of related interruptions into episodes, and returns those that stopped a healthy resource.
     List<List<Integer>> episodes() {
         var episodes = new ArrayList<List<Integer>>();
         for (int number : happened()) {

@@ -1,4 +1,4 @@
-/// `systole review`: reads a cluster's saved inputs, and reports their interruptions as text, data or a page.
+/// `systole review`: reads a cluster's saved scheduler inputs, and reports past interruptions as text, JSON, YAML or HTML.
 @NullMarked
 package io.systole.cli.review;
 

@@ -24,12 +24,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/// `systole scheduler`: which scheduler decides in a running Pacemaker cluster, and by which policy.
+/// `systole scheduler`: groups the subcommands that show or change the scheduler and the policy of a running Pacemaker cluster,
+/// and holds the code that they share.
 ///
-/// Exit codes: 0 done; 1 failed; 11 `--plan` has found what needs consent; 12 refused, nothing was changed; 64 wrong usage; 69 no cluster answers, or something is not
-/// installed; 75 still under way when the time was up; 77 not allowed.
+/// Exit codes: 0 done; 1 failed; 11 `--plan` has found something that needs consent; 12 refused, nothing was changed; 64 wrong
+/// usage; 69 no cluster answers, or something is not installed; 75 timed out while still in progress; 77 not allowed.
 public final class SchedulerCommand extends Command {
-    /// What a wish of the administrator leads to.
+    /// The operation that a subcommand performs on the [Handover].
     @FunctionalInterface
     interface Wish {
         HandoverResult fulfil(Handover handover, Approval consent) throws ToolException;
@@ -46,7 +47,7 @@ public final class SchedulerCommand extends Command {
                 Duration.ofSeconds(1));
     }
 
-    /// @param stock  the graph of Pacemaker's own scheduler for a document
+    /// @param stock  returns the transition graph of Pacemaker's own scheduler for a CIB
     /// @param second how long a second lasts while waiting for the cluster
     SchedulerCommand(
             Programs programs, Function<Element, Optional<Element>> stock, Duration second) {
@@ -102,21 +103,21 @@ public final class SchedulerCommand extends Command {
                         : yes.isGiven() ? Approval.GIVEN : Approval.IF_HARMLESS;
     }
 
-    /// Does it, and reports what came of it.
-    int answer(Command asked, Approval consent, Optional<String> why, Wish wish) {
+    /// Performs the operation, prints its result, and returns the exit code.
+    int answer(Command subcommand, Approval consent, Optional<String> why, Wish operation) {
         try {
-            return switch (wish.fulfil(handover(asked), consent)) {
+            return switch (operation.fulfil(handover(subcommand), consent)) {
                 case HandoverResult.Done(var text) -> {
-                    if (consent != Approval.PLAN_ONLY) why.ifPresent(it -> note(it, asked));
-                    asked.out().println(text);
+                    if (consent != Approval.PLAN_ONLY) why.ifPresent(it -> note(it, subcommand));
+                    subcommand.out().println(text);
                     yield CommandLine.ExitCode.OK;
                 }
                 case HandoverResult.Planned(var text, var needsConsent) -> {
-                    asked.out().println(text);
+                    subcommand.out().println(text);
                     yield needsConsent ? ExitCodes.OUTAGE : CommandLine.ExitCode.OK;
                 }
                 case HandoverResult.Refused(var reason, var remedy) -> {
-                    asked.err().println(reason + "\nNothing has been changed. " + remedy);
+                    subcommand.err().println(reason + "\nNothing has been changed. " + remedy);
                     yield ExitCodes.BLOCKED;
                 }
             };
@@ -125,22 +126,22 @@ public final class SchedulerCommand extends Command {
         }
     }
 
-    private void note(String reason, Command asked) {
+    private void note(String reason, Command subcommand) {
         try {
             new PacemakerTools(programs).setClusterOption(CibValues.REASON, reason);
         } catch (ToolException failure) {
-            asked.err().println("The reason could not be noted: " + failure.getMessage());
+            subcommand.err().println("The reason could not be noted: " + failure.getMessage());
         }
     }
 
-    Handover handover(Command asked) {
+    Handover handover(Command subcommand) {
         var directory = Path.of(System.getProperty("systole.installation", "/usr/lib/systole"));
         return new Handover(
                 new PacemakerTools(programs),
                 new SchedulerSwitch(programs, directory),
                 new HandoverForecaster(new PacemakerTools(programs), stock, InstantSource.system()),
                 second,
-                asked.err()::println);
+                subcommand.err()::println);
     }
 
     public static Failure failure(ToolException failure) {

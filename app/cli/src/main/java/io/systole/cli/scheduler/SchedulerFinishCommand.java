@@ -4,7 +4,7 @@ import io.systole.cli.command.Options;
 import io.systole.pacemaker.handover.Approval;
 import java.util.Optional;
 
-/// `systole scheduler finish`: does what an interrupted exchange has left undone.
+/// `systole scheduler finish`: completes a scheduler exchange that was interrupted.
 final class SchedulerFinishCommand extends SchedulerSubcommand {
     private final Options.Flag plan =
             options.named("--plan").flag("Show what would happen, and change nothing.");

@@ -5,7 +5,7 @@ import io.systole.model.Policy;
 import io.systole.pacemaker.handover.Approval;
 import java.util.function.Supplier;
 
-/// `systole scheduler policy`: by which policy Systole decides in the whole cluster.
+/// `systole scheduler policy`: sets the scheduling policy of the whole cluster.
 final class SchedulerPolicyCommand extends SchedulerSubcommand {
     final Value<Policy> policy =
             options.unnamed(

@@ -5,7 +5,7 @@ import io.systole.cli.render.SchedulerStatusText;
 import io.systole.pacemaker.tools.ToolException;
 import picocli.CommandLine;
 
-/// `systole scheduler status`: the schedulers of all hosts. Changes nothing.
+/// `systole scheduler status`: shows the scheduler of each host, and the policy. It changes nothing.
 final class SchedulerStatusCommand extends SchedulerSubcommand {
     final OutputFormat.Choice layout = OutputFormat.option(options);
 

@@ -3,7 +3,7 @@ package io.systole.cli.scheduler;
 import io.systole.cli.command.Command;
 import java.util.List;
 
-/// A command below `systole scheduler`.
+/// The base class of the subcommands of `systole scheduler`, with their common exit codes.
 abstract class SchedulerSubcommand extends Command {
     static final List<String> EXIT_CODES =
             List.of(

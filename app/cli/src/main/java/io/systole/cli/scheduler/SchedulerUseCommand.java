@@ -4,7 +4,7 @@ import io.systole.cli.command.Options.Value;
 import io.systole.pacemaker.handover.Approval;
 import java.util.function.Supplier;
 
-/// `systole scheduler use`: exchanges the scheduler of this host.
+/// `systole scheduler use`: switches this host to Systole's scheduler, or to Pacemaker's own.
 final class SchedulerUseCommand extends SchedulerSubcommand {
     enum Scheduler {
         systole,

@@ -1,4 +1,4 @@
-/// `scheduler`: shows and exchanges the scheduler of each host.
+/// `systole scheduler`: shows and exchanges the scheduler of each host, and sets the policy.
 @NullMarked
 package io.systole.cli.scheduler;
 

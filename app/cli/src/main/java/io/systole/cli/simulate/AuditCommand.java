@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine;
 
-/// `systole audit`: what would hurt one day, from a document alone.
+/// `systole audit`: simulates the drain, failure and return of each host in a CIB file, and reports avoidable outages with fixes.
 public final class AuditCommand extends Command {
     final Value<String> file =
             options.unnamed("1", String.class, "FILE", "The CIB; - for standard input.");

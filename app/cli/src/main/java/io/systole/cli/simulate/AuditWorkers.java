@@ -5,7 +5,7 @@ import io.systole.simulator.audit.Audit;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Runs the trials of an audit on all processors, with a progress bar that is gone at the end.
+/// Runs the simulations of an audit in parallel, with a progress bar. `systole audit` and `systole doctor` use it.
 public final class AuditWorkers implements Audit.Workers {
     private final ProgressBar bar;
     private int done;

@@ -6,13 +6,13 @@ import io.systole.cli.files.CibFiles;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Reports what is wrong with the document of a simulation.
+/// Validates the CIB that `systole simulate` reads, and prints its errors and warnings.
 final class CibProblemPrinter {
     private static final int MOST_WARNINGS = 10;
 
     private CibProblemPrinter() {}
 
-    /// Empty where they would not be shown.
+    /// Returns the CIB's problems, or skips the validation if they would not be shown.
     static List<Problem> find(CibFiles.Document document, SimulateOptions options) {
         return isSilent(options) && !options.isData()
                 ? List.of()

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Sees that nodes and resources named in options are there.
+/// Validates that the nodes and resources named in the options of `systole simulate` exist.
 ///
-/// Where `crm_simulate` accepts any name, there is only a warning.
+/// For options in which `crm_simulate` accepts any name, an unknown one causes only a warning.
 final class KnownNames {
     private final List<String> nodes;
     private final List<String> resources;
@@ -19,20 +19,20 @@ final class KnownNames {
         resources = before.resources();
     }
 
-    void check(SimulateOptions asked, Consumer<String> remark) {
-        var options = asked.modifications;
+    void check(SimulateOptions simulateOptions, Consumer<String> remark) {
+        var options = simulateOptions.modifications;
         options.standby.given().forEach(this::requireNode);
         options.online.given().forEach(this::requireNode);
         options.fail.given().forEach(this::requireNode);
         for (String text : options.nodeAttribute.given())
             requireNode(text.substring(0, text.lastIndexOf(':', text.indexOf('='))));
         options.move.given().forEach(this::requireResourceAndNode);
-        asked.why.given().forEach(this::requireResource);
-        asked.whyNot.given().forEach(this::requireResourceAndNode);
+        simulateOptions.why.given().forEach(this::requireResource);
+        simulateOptions.whyNot.given().forEach(this::requireResourceAndNode);
         var crmSimulateHosts = new ArrayList<>(options.nodeDown.given());
         crmSimulateHosts.addAll(options.nodeFail.given());
         for (String node : crmSimulateHosts) if (!isNode(node)) remark.accept(noNode(node));
-        for (String text : asked.failures.given()) remarkOnFailure(text, remark);
+        for (String text : simulateOptions.failures.given()) remarkOnFailure(text, remark);
     }
 
     private void remarkOnFailure(String text, Consumer<String> remark) {
@@ -54,7 +54,7 @@ final class KnownNames {
         if (!isNode(name)) throw new Failure(Failure.USAGE, noNode(name));
     }
 
-    /// `RSC=NODE`.
+    /// Validates an argument of the form `RSC=NODE`.
     private void requireResourceAndNode(String text) {
         requireResource(text.substring(0, text.indexOf('=')));
         requireNode(text.substring(text.indexOf('=') + 1));

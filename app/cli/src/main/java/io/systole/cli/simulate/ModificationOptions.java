@@ -9,7 +9,7 @@ import io.systole.simulator.Modification.TicketEvent;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What is made true before the question is asked.
+/// The options of `systole simulate` that modify the CIB before it is scheduled, such as `--standby` and `--node-fail`.
 final class ModificationOptions {
     final Options options = new Options();
 
@@ -67,7 +67,7 @@ final class ModificationOptions {
                             "RSC_TASK_INTERVAL@NODE=RC",
                             "Record the result of an operation, for example web_monitor_10000@xen1=7.");
 
-    /// In the order in which `crm_simulate` applies them; Systole's own last.
+    /// Returns the modifications in the order in which `crm_simulate` applies them, with Systole's own last.
     List<Modification> all() {
         var all = new ArrayList<Modification>();
         quorum.given().forEach(value -> all.add(new Modification.Quorum(value)));

@@ -6,13 +6,13 @@ import io.systole.simulator.SimulationReport;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A host that was to be emptied, and what would still run there.
+/// A host that `systole simulate --standby` could not empty, with the resources that would remain on it.
 record OccupiedHost(NodeName host, List<String> resources) {
     OccupiedHost {
         resources = List.copyOf(resources);
     }
 
-    /// Those of the hosts that the plan, once carried out, leaves occupied.
+    /// Returns those of the hosts that are still occupied after the plan is executed.
     static List<OccupiedHost> among(List<String> hosts, SimulationReport report) {
         return report.after().stream()
                 .flatMap(after ->

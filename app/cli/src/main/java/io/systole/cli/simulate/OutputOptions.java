@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// What is written, and where.
+/// The options of `systole simulate` that select what is printed, and which files are saved.
 final class OutputOptions {
     final Options options = new Options();
 

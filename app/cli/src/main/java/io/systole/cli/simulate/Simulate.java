@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 
-/// `systole simulate FILE …`: shows what would happen, and why. Nothing is changed but files that are named.
+/// `systole simulate FILE …`: shows what the scheduler would do with a CIB, and why. It changes only files that options name.
 ///
-/// Called as `crm_simulate` is called (`-S`, `-R`, `-sSQ` …) it prints exactly what that prints. Called without any of
-/// these it does the same as `-S`, and adds what would avoid interruptions.
+/// With the options of `crm_simulate` (`-S`, `-R`, `-sSQ` …) it prints exactly what that tool prints. Without them it acts as
+/// with `-S`, and also suggests how to avoid interruptions.
 public final class Simulate extends Command {
     private static final int NOT_CARRIED_OUT = 1;
 
@@ -100,7 +100,7 @@ public final class Simulate extends Command {
         return warnings;
     }
 
-    /// Only the policy `continuity` promises anything about outages.
+    /// Returns the plan's impact, but only under `continuity`, the one policy that promises anything about outages.
     private static Optional<ImpactReport> impact(SimulationReport report, Policy policy) {
         return report.schedule()
                 .filter(_ -> policy.has(Behavior.HOLD_WITHOUT_CONSENT))

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Answers what was asked by `--why` and `--why-not`; without a question, what is worth reporting all the same.
+/// Computes the explanations that `systole simulate` prints: the answers to `--why` and `--why-not` or, without these options,
+/// the reasons for interruptions and suspected failures.
 record SimulateAnswers(SimulateOptions options) {
     Answers answer(SimulationReport report, Optional<ImpactReport> impact) {
         return report.schedule().map(schedule -> answers(schedule, impact)).orElse(Answers.NONE);
@@ -73,7 +74,7 @@ record SimulateAnswers(SimulateOptions options) {
                 OperatorReasonText.NONE);
     }
 
-    /// Resources that were asked to go somewhere, and don't.
+    /// Explains each `--move` whose resource does not reach its target.
     private List<AdvisedAnswer<WhyNot>> failedMoves(Schedule schedule) {
         return options.modifications.move.given().stream()
                 .filter(move -> !options.whyNot.given().contains(move))

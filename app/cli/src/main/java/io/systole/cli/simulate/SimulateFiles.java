@@ -8,7 +8,8 @@ import io.systole.transition.xml.GraphXml;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/// Writes the files that the options ask for.
+/// Saves the files that the options of `systole simulate` request: the input and output CIBs, the transition graph and its
+/// diagram.
 record SimulateFiles(SimulateOptions options, Consumer<String> warn) {
     void save(SimulationReport report) {
         options.output.input.given().ifPresent(path -> CibFiles.write(path, report.input().root()));

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The options of `systole simulate`, and the request they make.
+/// The options of `systole simulate`, and their conversion to a [SimulationRequest].
 final class SimulateOptions {
     final Options options = new Options();
 
@@ -121,7 +121,7 @@ final class SimulateOptions {
         }
     }
 
-    /// Whether it was called as `crm_simulate` is called, whose output ours must equal then.
+    /// Returns whether an option is given that requires the output to equal that of `crm_simulate`.
     boolean isCrmSimulateFormat() {
         return simulate.isGiven()
                 || inPlace.isGiven()
@@ -134,7 +134,7 @@ final class SimulateOptions {
                 || !failures.given().isEmpty();
     }
 
-    /// Whether there is a question about a resource.
+    /// Returns whether `--why` or `--why-not` is given.
     boolean asks() {
         return !why.given().isEmpty() || !whyNot.given().isEmpty();
     }
@@ -176,7 +176,7 @@ final class SimulateOptions {
                                         + "'."));
     }
 
-    /// `crm_simulate` ignores -q where nothing else is changed.
+    /// Returns the modifications. In the format of `crm_simulate`, `-q` is ignored if nothing else is changed, as that tool does.
     private List<Modification> modifications(Consumer<String> warn) {
         var all = modifications.all();
         boolean isIgnored =

@@ -1,4 +1,4 @@
-/// `simulate` and `audit`: what would happen to the cluster of a document.
+/// `systole simulate` and `systole audit`: predict from a CIB file what the cluster would do.
 @NullMarked
 package io.systole.cli.simulate;
 

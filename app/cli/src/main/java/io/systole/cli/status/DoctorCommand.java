@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 
-/// `systole doctor`: what could hurt the cluster one day.
+/// `systole doctor`: diagnoses risks in a running cluster, and suggests fixes.
 public final class DoctorCommand extends ClusterCommand {
     private final OutputFormat.Choice layout = OutputFormat.option(options);
     private final DisplayOptions display = DisplayOptions.of(options);

@@ -12,7 +12,7 @@ import io.systole.http.client.OutputRequest;
 import java.util.Optional;
 import picocli.CommandLine;
 
-/// Prints the answer to a query. `systoled` computes it if it can; otherwise this process does.
+/// Prints the output of `status`, `why` and `why-not`. `systoled` computes it if it can; otherwise this process does.
 final class QueryOutput {
     private QueryOutput() {}
 

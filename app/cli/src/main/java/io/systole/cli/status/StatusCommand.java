@@ -16,9 +16,9 @@ import java.time.Duration;
 import java.time.Instant;
 import picocli.CommandLine;
 
-/// `systole status`: whether the VMs are protected, and what runs where.
+/// `systole status`: shows whether the VMs are protected, and what runs where.
 public final class StatusCommand extends ClusterCommand {
-    /// Those of `crm_mon` that people type without thinking.
+    /// Options of `crm_mon` that people type out of habit. They are accepted and ignored.
     private static final String[] OF_CRM_MON = {
         "-1",
         "--one-shot",
@@ -36,7 +36,7 @@ public final class StatusCommand extends ClusterCommand {
         "--brief"
     };
 
-    /// The progress of a migration changes without the document.
+    /// How often `--watch` refreshes if the CIB is unchanged, because a migration's progress is not in the CIB.
     private static final Duration REFRESH = Duration.ofSeconds(5);
 
     private final Flag watch =
@@ -67,7 +67,7 @@ public final class StatusCommand extends ClusterCommand {
         return CommandLine.ExitCode.OK;
     }
 
-    /// Until it is interrupted.
+    /// Prints the status after each change, until the command is interrupted.
     private void watch(OperatedCluster cluster) {
         boolean isScreen = Terminal.isThere() && !layout.isData();
         var height = Terminal.presentHeight();

@@ -8,7 +8,7 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.OutputFormat;
 import io.systole.control.output.Query;
 
-/// `systole why-not`: what keeps a VM away from a host.
+/// `systole why-not`: explains why a VM does not run on a host.
 public final class WhyNotCommand extends ClusterCommand {
     private final Value<String> resource = options.unnamed("1", String.class, "VM", "The VM.");
     private final Value<String> host =

@@ -1,4 +1,4 @@
-/// `status`, `doctor`, `why` and `why-not`: questions about the cluster as it is now.
+/// `status`, `doctor`, `why` and `why-not`: the commands that query the current state of a cluster.
 @NullMarked
 package io.systole.cli.status;
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// `systole add`. [VmImporter] has its steps.
+/// `systole add`: puts libvirt or Xen domains under the cluster's control. It parses the options; [VmImporter] does the work.
 final class AddCommand extends ClusterCommand {
 
     private final Values<String> names =
@@ -70,7 +70,7 @@ final class AddCommand extends ClusterCommand {
         List<String> wanted =
                 fromFile.map(it -> List.of(it.definition().name()))
                         .orElseGet(() -> names.given().stream().distinct().toList());
-        var addition =
+        var importer =
                 new VmImporter(
                         hosts,
                         new DomainInventory(hosts, wanted),
@@ -81,8 +81,8 @@ final class AddCommand extends ClusterCommand {
                                 given,
                                 stopped.isGiven(),
                                 force.isGiven()));
-        wanted.forEach(it -> addition.add(it, fromFile));
-        return addition.run(new RequestExecution(hosts.cluster, change, this));
+        wanted.forEach(it -> importer.add(it, fromFile));
+        return importer.run(new RequestExecution(hosts.cluster, change, this));
     }
 
     private static String absolute(Path path) {

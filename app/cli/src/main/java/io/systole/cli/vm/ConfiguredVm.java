@@ -21,11 +21,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/// A VM of the cluster whose definition is edited or copied.
+/// A VM of the cluster whose definition `systole edit` changes or synchronizes.
 ///
-/// @param host  where it runs
-/// @param home  that host, or else this one
-/// @param notes without edits that a start has applied
+/// @param host  the host on which it runs, if any
+/// @param home  that host, or else the local one
+/// @param notes the CIB's notes on its definition, without edits that a start has applied
 record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, DefinitionNotes notes) {
     /// @param names empty for all
     static List<ConfiguredVm> among(TargetHosts hosts, List<Guest> guests, List<String> names) {
@@ -63,7 +63,7 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
         return guest.isXen() ? Kind.XEN : Kind.LIBVIRT;
     }
 
-    /// What libvirt has of the domain on the VM's host. Empty if it does not run, or libvirt does not know it.
+    /// Returns libvirt's XML of the domain on the VM's host; empty if the VM does not run, or libvirt does not know it.
     Optional<Definition> dump(TargetHosts hosts, Verb verb, String domain) {
         return host.filter(_ -> kind() == Kind.LIBVIRT)
                 .map(it -> hosts.attempt(it, new Call(verb, domain)))
@@ -71,9 +71,9 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
                 .map(it -> DefinitionLoader.ofGuest(it.text(), domain));
     }
 
-    /// The copy that counts.
+    /// Chooses the authoritative copy of the definition.
     ///
-    /// @param isForced an outdated one will do
+    /// @param isForced whether an outdated copy is acceptable
     /// @return empty if no host has one
     /// @throws Failure if it is unclear which that is
     Optional<CopyChoice.Chosen> choose(

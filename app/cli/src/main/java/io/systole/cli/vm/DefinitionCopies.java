@@ -16,12 +16,14 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/// The hosts' copies of definitions, and the writes that make them equal.
+/// Reads the hosts' copies of VM definitions, and plans and performs the writes that make them equal.
 final class DefinitionCopies {
-    /// @param hosts the VM's own comes first
+    /// The hosts on which a definition file is read and written, and whether it is on shared storage.
+    ///
+    /// @param hosts the VM's own host comes first
     record Keepers(List<NodeName> hosts, boolean isShared) {}
 
-    /// @param lacking the hosts that don't get it
+    /// @param lacking the hosts that don't receive this version
     record Planned(DefinitionVersion version, List<NodeName> lacking, boolean isWritten) {}
 
     private final TargetHosts hosts;
@@ -31,7 +33,7 @@ final class DefinitionCopies {
     private final Map<NodeName, List<Call>> otherWrites = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
 
-    /// @param keepers by file
+    /// @param keepers the hosts of each definition file, by its path
     DefinitionCopies(TargetHosts hosts, Map<String, Keepers> keepers) {
         this.hosts = hosts;
         this.keepers = keepers;
@@ -58,7 +60,7 @@ final class DefinitionCopies {
                 == keepers(file).hosts().size();
     }
 
-    /// Those that exist, in the order of their keepers.
+    /// Returns the existing copies of the file, in the order of its hosts.
     SequencedMap<NodeName, DefinitionCopy> of(String file) {
         var copies = new LinkedHashMap<NodeName, DefinitionCopy>();
         for (NodeName host : keepers(file).hosts())
@@ -67,10 +69,11 @@ final class DefinitionCopies {
         return copies;
     }
 
-    /// Plans the writes that give each host this text: as the latest version if that has it, and else as the next.
+    /// Plans the writes that give each host this text. It keeps the latest version if that has the same text, and otherwise gets
+    /// the next.
     ///
     /// @param noted  the version that the CIB names
-    /// @param origin of the text, for the plan
+    /// @param origin where the text comes from, as the plan shows it
     Planned plan(String file, String text, Optional<DefinitionVersion> noted, String origin) {
         var copies = of(file);
         var known =
@@ -80,8 +83,8 @@ final class DefinitionCopies {
                                         copies.values().stream()
                                                 .flatMap(it -> it.versions().stream()))
                                 .toList());
-        // What the first version replaces counts as an older one, so that a host which is off now
-        // knows that.
+        // Number the texts that the first version replaces as older versions, so that a host which
+        // is off now can later see that its copy is outdated.
         for (DefinitionCopy old : copies.values())
             if (noted.isEmpty()
                     && !old.text().equals(text)
@@ -120,7 +123,8 @@ final class DefinitionCopies {
         return Stream.concat(remarks.stream(), hosts.leftOut()).toList();
     }
 
-    /// The copy on the VM's host goes first. Its `systoled` writes there first too, so one of the two fails before it spreads anything.
+    /// Writes the copies, first on the VM's host. That host's `systoled` also writes there first, so in a race one of the two
+    /// fails before it spreads anything.
     void write(String remedy) {
         hosts.change(firstWrites, remedy);
         hosts.change(otherWrites, remedy);

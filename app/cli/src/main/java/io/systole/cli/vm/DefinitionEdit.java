@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Checks a new definition of one VM against the former one and the running guest, and makes the request for it.
+/// Validates a new definition of one VM against the former one and the running guest, and builds the request for `systole edit`.
 final class DefinitionEdit {
     /// @param waiting      the devices in which the running guest is meant to differ from it
     /// @param needsRestart the guest may differ in anything else, too
@@ -46,7 +46,7 @@ final class DefinitionEdit {
         this.isForced = isForced;
     }
 
-    /// To what a person has written.
+    /// Returns the change to a definition that a person has written.
     Change to(Definition written) {
         Definition definition =
                 former.flatMap(Definition::stateCopy).isPresent()
@@ -69,7 +69,7 @@ final class DefinitionEdit {
         return new Change(definition, changes, true, remarks);
     }
 
-    /// A file may date from before a snapshot or a pivot.
+    /// Refuses a definition that names an outdated disk image. The file may date from before a disk snapshot or a pivot.
     private void refuseOutdatedImages(
             Definition definition, Optional<Definition> guest, List<DeviceChange> edits) {
         Stream<DeviceChange> backingFiles =
@@ -97,7 +97,8 @@ final class DefinitionEdit {
                 });
     }
 
-    /// To what the guest has, and what was changed in libvirt's own definition. An edit that waits for the next start is kept.
+    /// Returns the change that adopts the devices of the running guest, and changes made in libvirt's own definition. An edit
+    /// that waits for the next start is kept.
     Change toGuest() {
         String digest = before.orElseThrow().digest();
         Definition definition = DefinitionLoader.parse(vm.kind(), before.get().text(), vm.file());
@@ -152,7 +153,7 @@ final class DefinitionEdit {
         DefinitionLoader.warnings(vm.id(), result.definition()).stream()
                 .filter(it -> !known.contains(it))
                 .forEach(remarks::add);
-        // A file that is missing has no digest, and any other is the edited one.
+        // A missing file has no digest. With this placeholder, any file counts as the edited one.
         String digest = before.map(DefinitionCopy::digest).orElse("-".repeat(8));
         List<PendingEdit> pending =
                 Stream.concat(
@@ -170,7 +171,8 @@ final class DefinitionEdit {
                 remarks);
     }
 
-    /// The agents find a guest by the name in the file. With another one they would start a second guest on the same disks.
+    /// Refuses a change of the domain's name or UUID. The agents find a guest by the name in the file, so with another name they
+    /// would start a second guest on the same disks.
     private void checkIdentity(Definition definition) {
         if (former.isPresent() && former.get().name().equals(definition.name())) {
             if (former.get().uuid().isEmpty()

@@ -17,9 +17,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Reads and validates definitions. Each problem is a [Failure] that names the file.
+/// Reads and validates VM definitions (domain XML or xl configuration). Each problem is a [Failure] that names the file.
 final class DefinitionLoader {
-    /// In bytes. Somebody may name a disk image by mistake.
+    /// The size limit in bytes, in case somebody names a disk image by mistake.
     private static final int MAX_LENGTH = 1 << 20;
 
     private DefinitionLoader() {}
@@ -46,7 +46,7 @@ final class DefinitionLoader {
         };
     }
 
-    /// For what a person has written: also by libvirt's schema, if this host has the validator.
+    /// Parses a definition that a person has written, and validates it against libvirt's schema if this host has the validator.
     static Definition validate(TargetHosts hosts, Kind kind, String text, String origin) {
         Definition definition = parse(kind, text, origin);
         if (kind == Kind.XEN) return definition;
@@ -59,7 +59,7 @@ final class DefinitionLoader {
         return new Failure(Failure.CONFIGURATION, problem + "\nNothing has been changed.");
     }
 
-    /// Of the XML that libvirt has.
+    /// Parses the XML that libvirt reports for a domain.
     static Definition ofGuest(String text, String domain) {
         return switch (Definition.ofGuest(text)) {
             case Definition it -> it;
@@ -67,7 +67,7 @@ final class DefinitionLoader {
         };
     }
 
-    /// What prevents a migration, and what is not checked, as sentences.
+    /// Returns warnings about obstacles to migration, and about requirements that are not checked.
     static List<String> warnings(String vm, Definition definition) {
         return Stream.concat(
                         definition.obstacles().stream()

@@ -21,10 +21,12 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Gives VMs of the cluster a version of their definitions, on all hosts. From then on Systole manages them.
+/// Distributes a version of VM definitions to all hosts and records it in the CIB, for `systole edit`. From then on Systole
+/// manages these definitions.
 ///
-/// The request is made first, because a guest that differs from its definition must be known to do so on purpose. The state is saved
-/// before a definition names its copy, and the version is noted only when the hosts have it. So it can end at any point.
+/// The order of the steps makes it safe to stop at any point. The request comes first, so that a guest's difference from its
+/// definition is known to be intended. TPM state and UEFI variables are saved before a definition names their copy, and the
+/// version is recorded only when the hosts have it.
 final class DefinitionUpdate {
     private static final String REPEAT =
             "The copies may differ now. Repeat the command to continue.";
@@ -55,8 +57,8 @@ final class DefinitionUpdate {
         this.takeover = new LibvirtTakeover(hosts, storage, stateDirectory);
     }
 
-    /// @param origin          of the text, for the plan
-    /// @param acceptsOutdated the operator lets it start on an outdated disk
+    /// @param origin          where the text comes from, as the plan shows it
+    /// @param acceptsOutdated whether the operator lets the VM start on an outdated disk
     Result plan(
             ConfiguredVm vm,
             Definition wanted,
@@ -150,7 +152,7 @@ final class DefinitionUpdate {
                 .toList();
     }
 
-    /// To be called when the request is in the CIB.
+    /// Performs the planned steps. Call it once the request is in the CIB.
     void carryOut() {
         takeover.saveState(REPEAT);
         copies.write(REPEAT);

@@ -22,11 +22,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The domains that the hypervisors of all hosts know.
+/// Lists the domains that the hypervisors of all hosts know, and fetches their definitions, for `systole add` and `systole edit`.
 final class DomainInventory {
+    /// The definition of a domain, and where it was found.
+    ///
     /// @param home   the host that runs it, or else has its definition
-    /// @param file   in which `home` has the definition; empty for libvirt's own
-    /// @param origin of the definition, for the plan
+    /// @param file   the definition's path on `home`; empty for libvirt's own definition
+    /// @param origin where the definition comes from, as the plan shows it
     record Found(Definition definition, NodeName home, String file, String origin) {}
 
     private final TargetHosts hosts;
@@ -68,7 +70,7 @@ final class DomainInventory {
                 .filter(it -> it.domain().equals(domain) && List.of(facts).contains(it.fact()));
     }
 
-    /// The resource that manages the domain already.
+    /// Returns the resource that already manages the domain.
     Optional<String> owner(String domain) {
         List<String> files = about(domain, Fact.NAMED).map(DomainFact::file).toList();
         return configured.stream()
@@ -80,7 +82,7 @@ final class DomainInventory {
                 .findFirst();
     }
 
-    /// The resource whose definition this is.
+    /// Returns the resource that uses this file as its definition.
     Optional<String> user(String file) {
         return configured.stream()
                 .filter(it -> it.definition().equals(Optional.of(file)))
@@ -88,7 +90,7 @@ final class DomainInventory {
                 .findFirst();
     }
 
-    /// Where the guest runs.
+    /// Returns the host on which the guest runs.
     ///
     /// @throws Failure if the cluster could not adopt it there
     Optional<NodeName> host(String domain) {
@@ -165,7 +167,7 @@ final class DomainInventory {
         return TargetHosts.reply(texts, it.host(), call(it)).text();
     }
 
-    /// The XML of the guest, if it runs under libvirt.
+    /// Returns the XML of the guest, if it runs under libvirt.
     Optional<Definition> guest(String domain) {
         return about(domain, Fact.RUNNING)
                 .findFirst()

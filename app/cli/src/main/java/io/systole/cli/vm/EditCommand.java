@@ -29,7 +29,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// `systole edit`: from an editor, a file or the running guest, or only `--sync`. [DefinitionUpdate] has the order of its steps.
+/// `systole edit`: changes the definition of a VM on all hosts, from an editor, a file or the running guest. With `--sync` it
+/// only makes the copies equal. [DefinitionUpdate] explains the order of the steps.
 final class EditCommand extends ClusterCommand {
     private final TextEditor editor;
     private final Values<String> names =
@@ -123,7 +124,7 @@ final class EditCommand extends ClusterCommand {
         return new DefinitionCopies(hosts, keepers);
     }
 
-    /// On shared storage all hosts have the same copy.
+    /// Chooses the authoritative copy. `--from` is ignored on shared storage, where all hosts have the same one.
     private Optional<CopyChoice.Chosen> choose(
             TargetHosts hosts,
             ConfiguredVm vm,
@@ -191,7 +192,8 @@ final class EditCommand extends ClusterCommand {
         return run(hosts, new SyncDefinitions(differing, needs, remarks), update);
     }
 
-    /// For a running guest, another host's edit by hand is an edit like any other: its disks must not follow the guest back.
+    /// Distributes the copy that `--from` names. If the guest runs and that copy was edited by hand, it is treated like any other
+    /// edit, so that its disks are not reverted to those of the guest.
     private int spread(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies)
             throws InterruptedException {
         var chosen = current(hosts, vm, copies);

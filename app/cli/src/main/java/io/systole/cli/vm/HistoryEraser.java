@@ -11,7 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Makes the hosts forget resources that are not configured.
+/// Erases the operation history of resources that are not configured, by cleaning them up until no host has it in the CIB.
+/// `systole add` and `systole remove` use it.
 ///
 /// @param remedy the sentence that follows an error
 record HistoryEraser(OperatedCluster cluster, String remedy) {
@@ -19,9 +20,9 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(10);
     private static final int ATTEMPTS = 5;
 
-    /// Returns a document in which no host remembers them.
+    /// Erases the histories, and returns a CIB in which no host has them.
     Element erase(List<String> resources) throws InterruptedException {
-        Instant latest = cluster.now().plus(PATIENCE);
+        Instant deadline = cluster.now().plus(PATIENCE);
         Instant next = cluster.now();
         String error = "no answer";
         while (true) {
@@ -31,7 +32,7 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
                             .filter(it -> !ResourceRelease.remembering(document, it).isEmpty())
                             .toList();
             if (left.isEmpty()) return document;
-            if (cluster.now().isAfter(latest))
+            if (cluster.now().isAfter(deadline))
                 throw new Failure(
                         ExitCodes.FAILED,
                         "The history of %s can't be erased (%s). %s"
@@ -49,13 +50,14 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
     void endRelease() throws InterruptedException {
         for (int attempt = 1; !ResourceRelease.resources(cluster.document()).isEmpty(); attempt++) {
             List<String> resources = ResourceRelease.resources(cluster.document());
-            Element forgotten = erase(resources);
-            if (ResourceRelease.resources(forgotten).equals(resources))
-                change(forgotten, ResourceRelease.end(forgotten), attempt);
+            Element erased = erase(resources);
+            if (ResourceRelease.resources(erased).equals(resources))
+                change(erased, ResourceRelease.end(erased), attempt);
         }
     }
 
-    /// The caller tries again after a refusal, because the configuration may have changed meanwhile.
+    /// Submits a change. A refusal throws only at the last attempt: the caller retries, because the configuration may have
+    /// changed.
     void change(Element basis, Element changed, int attempt) {
         if (cluster.change(basis, changed) instanceof ClusterReply.Refused(var reason)
                 && attempt >= ATTEMPTS)

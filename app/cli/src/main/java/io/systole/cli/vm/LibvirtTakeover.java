@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// Takes domains over from libvirt: it gives their TPM state and UEFI variables a [StateCopy], and removes libvirt's own definitions, so
-/// that `virsh edit` and `--persistent` fail instead of having no effect.
+/// Takes domains over from libvirt, for `systole add` and `systole edit`. It gives their TPM state and UEFI variables a
+/// [StateCopy], and removes libvirt's own definitions, so that `virsh edit` and `--persistent` fail instead of having no effect.
 final class LibvirtTakeover {
-    /// @param home  the host that runs it, or else is asked about its files
+    /// @param home  the host that runs it, or else the one to query about its files
     /// @param guest its XML, if it runs
     record Domain(
             String vm,
@@ -46,7 +46,7 @@ final class LibvirtTakeover {
     private final List<Call> removals = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
 
-    /// @param directory for the copies, if the operator has chosen one
+    /// @param directory the directory for the state copies, if the operator has chosen one
     LibvirtTakeover(TargetHosts hosts, StorageLocator storage, Optional<String> directory) {
         this.hosts = hosts;
         this.storage = storage;
@@ -61,7 +61,7 @@ final class LibvirtTakeover {
                         "Where TPM state and UEFI variables are kept, on shared storage (default: beside the first disk).");
     }
 
-    /// The paths that the storage must know.
+    /// Returns the paths that the [StorageLocator] must look up for this definition.
     static Stream<String> sources(Definition definition, Optional<String> directory) {
         return Stream.of(
                         StorageLocator.sources(definition.uses()),
@@ -71,7 +71,7 @@ final class LibvirtTakeover {
                 .flatMap(it -> it);
     }
 
-    /// @param former the copy that the cluster's definition names
+    /// @param former the state copy that the cluster's current definition names
     Prepared prepare(Domain domain, Optional<StateCopy> former) {
         Definition definition = domain.definition();
         StorageResources.OnHost places = storage.on(domain.home());
@@ -153,7 +153,7 @@ final class LibvirtTakeover {
                                 .formatted(StateCopy.HOOK, NameList.and(lacking)));
     }
 
-    /// Of a guest that is off, the host on which it ran last has the newest files.
+    /// Plans the saving of the state. For a stopped guest, the host on which it ran last has the newest files.
     private void save(Domain domain, Definition kept, List<HostUse> files) {
         String place = kept.stateCopy().orElseThrow().directory();
         for (NodeName host :
@@ -170,7 +170,7 @@ final class LibvirtTakeover {
                             .formatted(domain.vm(), NameList.or(hosts.silent())));
     }
 
-    /// Not if libvirt would then delete the only TPM state at the next stop.
+    /// Plans the removal of libvirt's own definition, unless libvirt would then delete the only TPM state at the next stop.
     void removeOwnDefinition(Definition definition) {
         boolean hasUnsavedTpm =
                 definition.stateCopy().isEmpty()
@@ -184,7 +184,7 @@ final class LibvirtTakeover {
         return List.copyOf(remarks);
     }
 
-    /// Before any host has the new definitions.
+    /// Saves the state. Call it before any host has the new definitions.
     void saveState(String remedy) {
         if (!saves.isEmpty())
             hosts.change(everywhere(List.of(new Call(Verb.ACTIVATE_HOOK, ""))), remedy);
@@ -192,7 +192,8 @@ final class LibvirtTakeover {
         hosts.change(everywhere(redefinitions), remedy);
     }
 
-    /// When the cluster has them: until then a repetition must find the domains.
+    /// Removes libvirt's own definitions. Call it once the cluster has the new ones: until then a repeated command must find the
+    /// domains.
     void finish(String remedy) {
         hosts.change(everywhere(removals), remedy);
     }

@@ -15,7 +15,8 @@ import io.systole.control.request.Progress;
 import io.systole.control.request.RemoveVm;
 import java.util.ArrayList;
 
-/// `systole remove`. Even with `--no-wait` it returns only when the VM has left the cluster, because no daemon would continue.
+/// `systole remove`: takes a VM out of the cluster, and leaves it running unless `--stop` is given. Even with `--no-wait` it
+/// returns only when the VM has left the cluster, because no daemon would finish the removal.
 final class RemoveCommand extends ClusterCommand {
     private final Value<String> vm =
             options.unnamed(
@@ -37,17 +38,17 @@ final class RemoveCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         OperatedCluster cluster = connect();
-        var machines = new ArrayList<>(cluster.snapshot().observe().configured().machines());
+        var vms = new ArrayList<>(cluster.snapshot().observe().configured().machines());
         String name = vm.given().orElseThrow();
-        if (!machines.contains(name)
+        if (!vms.contains(name)
                 && ResourceRelease.resources(cluster.document()).contains(name)) {
             if (stop.isGiven())
                 err().println(
                                 "Warning: %s has left the cluster already, so --stop has no effect."
                                         .formatted(name));
-            machines.add(name);
+            vms.add(name);
         }
-        var request = new RemoveVm(known("VM", name, machines), stop.isGiven());
+        var request = new RemoveVm(known("VM", name, vms), stop.isGiven());
         var execution = new RequestExecution(cluster, change, this);
         var histories = new HistoryEraser(cluster, request.remedy());
         return execution.run(

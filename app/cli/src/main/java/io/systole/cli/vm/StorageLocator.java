@@ -22,14 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Where disks and definitions lie: on a resource of the cluster, on other shared storage, or on one host.
+/// Finds out where disks and definitions are stored: on a resource of the cluster, on other shared storage, or locally on one
+/// host. `systole add` and `systole edit` use it.
 final class StorageLocator {
     private final TargetHosts hosts;
     private final Element document;
     private final StorageResources resources;
     private final Map<NodeName, Map<Call, Reply>> places;
 
-    /// @param sources all that will be asked about
+    /// @param sources all paths that will be queried; they are looked up on each online host at once
     StorageLocator(TargetHosts hosts, Stream<String> sources) {
         Snapshot cluster = hosts.cluster.snapshot();
         this.hosts = hosts;
@@ -43,7 +44,7 @@ final class StorageLocator {
         this.places = hosts.read(hosts.online(), _ -> calls);
     }
 
-    /// The paths that the other methods ask about for a definition.
+    /// Returns the paths that the other methods query for a definition.
     static Stream<String> sources(List<HostUse> uses) {
         return uses.stream()
                 .filter(it -> it.role() != HostUse.Role.BRIDGE)
@@ -59,7 +60,7 @@ final class StorageLocator {
                 PathLocation.of(TargetHosts.reply(places, host, new Call(Verb.LOCATE, path))));
     }
 
-    /// The hosts that can use a path now, the preferred one first.
+    /// Returns the hosts that can use a path now, the preferred one first.
     ///
     /// @throws Failure if its storage runs nowhere
     List<NodeName> users(String path, NodeName preferred) {
@@ -75,14 +76,14 @@ final class StorageLocator {
         return able;
     }
 
-    /// The hosts on which a definition is read and written. On shared storage that is only one.
+    /// Returns the hosts on which a definition is read and written. On shared storage that is only one.
     DefinitionCopies.Keepers keepers(String file, NodeName preferred) {
         List<NodeName> able = users(file, preferred);
         boolean isShared = on(preferred).isShared(file);
         return new DefinitionCopies.Keepers(isShared ? List.of(able.getFirst()) : able, isShared);
     }
 
-    /// The resources that provide the files. QEMU keeps the storage of an optional image busy, too.
+    /// Returns the resources that provide the files, including optional images, because QEMU keeps their storage busy too.
     ///
     /// @throws Failure if another host could not use one of them, unless that is overridden
     List<String> resources(String vm, List<HostUse> uses, NodeName home, boolean isForced) {
@@ -126,9 +127,9 @@ final class StorageLocator {
                                         : "remove it from the VM"));
     }
 
-    /// What may go wrong with these disks all the same, as sentences.
+    /// Returns warnings about risks of these disks that cause no refusal.
     ///
-    /// @param options of the VM's migrations
+    /// @param options the VM's `migrate_options`
     List<String> warnings(
             String vm, Definition definition, List<HostUse> uses, NodeName home, String options) {
         var warnings = new LinkedHashSet<String>();

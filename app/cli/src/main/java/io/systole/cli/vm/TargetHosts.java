@@ -21,7 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The hosts that get the definitions. Each cluster node that is online must answer; the others are used if they do.
+/// Sends the file and hypervisor calls of `systole add` and `systole edit` to the hosts, in parallel, and turns errors into a
+/// [Failure]. Each online cluster node must answer; other hosts are used if they do.
 final class TargetHosts {
     static final List<String> EXIT_CODES =
             List.of(
@@ -67,8 +68,8 @@ final class TargetHosts {
                                 + " copies files, so it needs a real host: run it as root on a host of the cluster, without --server or SYSTOLE_SERVER.");
         if (command.access() instanceof RemoteAccess) throw notHere;
         OperatedCluster cluster = command.connect();
-        DomainHosts port = cluster.cluster().domainHosts().orElseThrow(() -> notHere);
-        if (!port.isAllowed())
+        DomainHosts domainHosts = cluster.cluster().domainHosts().orElseThrow(() -> notHere);
+        if (!domainHosts.isAllowed())
             throw new Failure(
                     Failure.NOT_ALLOWED,
                     "Only root may use %s, because it writes files on all hosts.".formatted(name));
@@ -76,7 +77,7 @@ final class TargetHosts {
         if (!CibValues.isAnyHostOnline(cluster.document()))
             throw new Failure(
                     Failure.UNAVAILABLE, "Try again when this host has joined the cluster.");
-        return new TargetHosts(cluster, port);
+        return new TargetHosts(cluster, domainHosts);
     }
 
     List<NodeName> answering() {
@@ -87,7 +88,7 @@ final class TargetHosts {
         return answering.stream().filter(it -> CibValues.isOnline(cluster.document(), it)).toList();
     }
 
-    /// The first question, which finds out who answers.
+    /// Sends the first call to all hosts, and drops those that don't answer.
     Map<NodeName, Reply> survey(Call call) {
         var replies = new LinkedHashMap<NodeName, Reply>();
         inParallel(answering, _ -> List.of(call))
@@ -102,12 +103,12 @@ final class TargetHosts {
         return replies;
     }
 
-    /// The hosts that have not answered.
+    /// Returns the hosts that have not answered.
     List<NodeName> silent() {
         return cluster.snapshot().hosts().stream().filter(it -> !answering.contains(it)).toList();
     }
 
-    /// A warning if a host has not answered.
+    /// Returns a warning if a host has not answered.
     Stream<String> leftOut() {
         List<NodeName> others = silent();
         return others.isEmpty()
@@ -117,14 +118,14 @@ final class TargetHosts {
                                 .formatted(NameList.and(others)));
     }
 
-    /// The caller judges the reply, unless the host can't be reached.
+    /// Sends one call and returns the reply, even an error. It throws only if the host is unreachable.
     Reply attempt(NodeName host, Call call) {
         Reply reply = port.ask(host, List.of(call)).getFirst();
         if (reply.outcome() == Outcome.UNREACHABLE) throw failure(host, call, reply, UNCHANGED);
         return reply;
     }
 
-    /// The replies by host and call. They are OK or absent.
+    /// Sends the calls and returns the replies by host and call. Each is OK or absent, because an error throws.
     Map<NodeName, Map<Call, Reply>> read(
             List<NodeName> hosts, Function<NodeName, List<Call>> calls) {
         return ask(hosts, calls, UNCHANGED);

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The administrator's text editor.
+/// Opens a VM's definition in the administrator's text editor, for `systole edit`.
 ///
 /// @param command a command line, as in `$EDITOR`
 record TextEditor(Optional<String> command) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// The commands of this package, by name.
+/// The registry of the commands `add`, `edit` and `remove`, by name.
 public final class VmCommands {
     private VmCommands() {}
 

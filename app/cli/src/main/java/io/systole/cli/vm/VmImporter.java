@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Adds domains to the cluster. It saves their state, copies the definitions and switches off the autostart before it creates the
-/// resources: an agent can't see a guest without its definition.
+/// Adds domains to the cluster as resources, for `systole add`. It saves their state, copies the definitions and disables
+/// autostart before it creates the resources, because an agent can't see a guest without its definition.
 final class VmImporter {
     private static final String REPEAT =
             "The cluster is unchanged. Repeat the command to continue.";
@@ -41,7 +41,7 @@ final class VmImporter {
 
     private record Candidate(
             String id, Found found, Optional<NodeName> host, Optional<Definition> guest) {
-        /// Also what was attached to the running guest only.
+        /// Returns the host's files and devices that the VM uses, including those attached only to the running guest.
         List<HostUse> uses() {
             return Stream.concat(Stream.of(found.definition()), guest.stream())
                     .flatMap(it -> it.uses().stream())
@@ -118,7 +118,7 @@ final class VmImporter {
                 });
     }
 
-    /// A file stays where it is if that is shared storage, or Xen's own directory.
+    /// Returns the path for the definition. A file stays in place if it is on shared storage, or in Xen's own directory.
     private String path(Candidate vm, StorageLocator storage) {
         String own = vm.found().file();
         boolean stays =
@@ -169,7 +169,7 @@ final class VmImporter {
         try {
             needs.addAll(storage.resources(vm.id(), vm.uses(), vm.home(), choices.isForced()));
         } catch (Failure refusal) {
-            // So that one change of the definition is enough.
+            // Add the warnings, so that the operator can fix everything in one edit.
             var lines =
                     new ArrayList<>(DefinitionLoader.warnings(vm.id(), vm.found().definition()));
             lines.add(refusal.getMessage());

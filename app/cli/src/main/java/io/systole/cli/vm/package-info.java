@@ -1,4 +1,5 @@
-/// The commands `add`, `edit` and `remove`.
+/// `systole add`, `edit` and `remove`: put VMs under the cluster's control, change their definitions on all hosts, and release
+/// them.
 @NullMarked
 package io.systole.cli.vm;
 
