@@ -24,7 +24,7 @@ public interface CibStore {
 
     /// Drops the cached reports of the hosts, and confirms that this copy of the CIB is up to date.
     ///
-    /// @return whether a new connection would lead to the same answers
+    /// @return whether this connection has the same state that a new one would read
     default boolean confirmState() {
         return true;
     }

@@ -12,17 +12,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Keeps the reports of a cluster that is costly to ask, until a host comes or goes or they are old.
+/// Caches the [DaemonReports] of a cluster that is costly to query, until they expire or a host joins or leaves.
 public final class DaemonReportsCache {
     private static final Duration AT_REST = Duration.ofSeconds(15);
 
-    /// For the fence history, and for the votes without a quorum device. Each costs a program, and seldom changes unless a host comes or goes.
+    /// The lifetime of the fencing history, and of the votes without a quorum device. Each query runs a program, and the results
+    /// seldom change unless a host joins or leaves.
     private static final Duration STEADY = Duration.ofMinutes(2);
 
-    /// A fencing may fail, or a host may report its new boot, at any moment. Neither changes the document.
+    /// The lifetime while a host is lost or reboots. A fencing may fail, or a new boot be reported, without a change of the CIB.
     private static final Duration WHILE_WAITING = Duration.ofSeconds(2);
 
-    /// What in a document makes the reports outdated, or soon so.
+    /// The facts of a CIB that invalidate the reports when they change, or shorten their lifetime.
     private record Circumstances(
             List<List<Boolean>> membership, boolean isWaiting, boolean hasCommand) {
         static Circumstances of(Element document) {
@@ -78,12 +79,12 @@ public final class DaemonReportsCache {
         }
         if (!isOlder(asked, circumstances.isWaiting ? WHILE_WAITING : AT_REST, now)) return reports;
         boolean isNew = asked.equals(Instant.EPOCH);
-        boolean asksAll = circumstances.isWaiting || isOlder(askedAll, STEADY, now);
+        boolean queriesAll = circumstances.isWaiting || isOlder(askedAll, STEADY, now);
         boolean areVotesSteady = reports.votes().filter(Votes::areAllFromMembers).isPresent();
         var latest =
                 new DaemonReports(
-                        asksAll || !areVotesSteady ? cluster.votes() : reports.votes(),
-                        asksAll || reports.fenceHistory() instanceof Reported.Unknown
+                        queriesAll || !areVotesSteady ? cluster.votes() : reports.votes(),
+                        queriesAll || reports.fenceHistory() instanceof Reported.Unknown
                                 ? cluster.fencings()
                                 : reports.fenceHistory(),
                         cluster.prechecks(),
@@ -92,8 +93,8 @@ public final class DaemonReportsCache {
                         circumstances.hasCommand ? cluster.runCommand() : RunCommandState.UNKNOWN);
         if (!latest.equals(reports)) reports = latest;
         asked = now;
-        // The fencer may record a fencing only after the document has shown it.
-        if (asksAll) askedAll = isNew ? Instant.EPOCH : now;
+        // The fencer may record a fencing only after the CIB has shown it.
+        if (queriesAll) askedAll = isNew ? Instant.EPOCH : now;
         return reports;
     }
 

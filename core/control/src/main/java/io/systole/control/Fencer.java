@@ -25,7 +25,7 @@ public interface Fencer {
     /// Returns the fencing history, the latest first. The cluster forgets it when all hosts are restarted.
     Reported<List<PastFencing>> fencings();
 
-    /// Returns the fence devices that can reach a host. A live cluster leaves out those that the asking host may not use.
+    /// Returns the fence devices that can reach a host. A live cluster leaves out those that this host may not use.
     ///
     /// @param document the CIB, for a cluster that has no fencer to ask
     default Reported<List<String>> fenceDevices(NodeName host, Element document) {

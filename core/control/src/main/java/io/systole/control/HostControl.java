@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Operations on the hosts that are no change of the CIB: clean-ups, reboots, service checks, and the lease of a maintenance run.
+/// Operations on the hosts that don't change the CIB: clean-ups, reboots, service checks, and the lease of a maintenance run.
 public interface HostControl {
     /// Clears the failures of a resource, and probes it again.
     ClusterReply cleanUp(String resource);

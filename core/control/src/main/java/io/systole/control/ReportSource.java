@@ -15,8 +15,8 @@ import java.util.Optional;
 ///
 /// No method has a default, because an empty result would claim that nothing is wrong.
 public interface ReportSource {
-    /// Returns the reports that decisions and answers depend on. A cluster that is costly to query caches them for some seconds, so
-    /// calls are cheap.
+    /// Returns the reports that decisions and output depend on. A cluster that is costly to query caches them for some seconds,
+    /// so calls are cheap.
     DaemonReports reports();
 
     /// Returns Corosync's votes, or nothing if Corosync can't be queried.

@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What the cluster's access control lists (ACLs) let a user do.
+/// Derives the [UserRole] of a user from Pacemaker's access control lists (ACLs).
 ///
-/// Command line, API and page show a cluster as a whole. So a user is refused if the lists hide a part of it, for example passwords. A user who
-/// may change only a part of it changes nothing here: each change raises the version of the whole document.
+/// The command line, the API and the web UI show a cluster as a whole. So a user is refused if the ACLs hide a part of it, for
+/// example passwords. A user who may change only a part can change nothing, because each change raises the version of the whole
+/// CIB.
 public final class AccessRights {
     private static final Set<String> ALL = Set.of("/cib", "//cib", "/*");
 
-    /// Pacemaker does not apply the lists to them.
+    /// The users to whom Pacemaker does not apply ACLs.
     private static final Set<String> SUPERUSERS = Set.of("root", "hacluster");
 
     private AccessRights() {}
@@ -23,7 +24,7 @@ public final class AccessRights {
         return SUPERUSERS.contains(user);
     }
 
-    /// Whether the lists are in use, and hold for this user.
+    /// Returns whether ACLs are enabled and apply to this user.
     static boolean restrict(Element document, String user) {
         return !isSuperuser(user)
                 && CibValues.option(document, "enable-acl")
@@ -31,11 +32,11 @@ public final class AccessRights {
                         .isPresent();
     }
 
-    /// @param document whole, or as Pacemaker shows it to this user
-    /// @param groups of the user
+    /// @param document the whole CIB, or the part that Pacemaker shows to this user
+    /// @param groups the user's groups
     public static UserRole of(Element document, String user, Set<String> groups) {
         if (isSuperuser(user)) return UserRole.OPERATOR;
-        // Each document has this section, unless the lists hide it.
+        // Every CIB has this section, unless the ACLs hide it.
         if (document.child("configuration").flatMap(it -> it.child("crm_config")).isEmpty())
             return UserRole.EXCLUDED;
         if (!restrict(document, user)) return UserRole.OPERATOR;

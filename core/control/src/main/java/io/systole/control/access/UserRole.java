@@ -1,6 +1,6 @@
 package io.systole.control.access;
 
-/// What a user may do.
+/// The level of access that a user has to the cluster.
 public enum UserRole {
     /// Sees nothing: the cluster's access control lists (ACLs) hide a part of it from this user, and Systole shows it as a whole.
     EXCLUDED,
@@ -9,7 +9,7 @@ public enum UserRole {
     /// May change the cluster.
     OPERATOR;
 
-    /// What an excluded user can do.
+    /// The advice for an excluded user.
     public static final String REMEDY = "Ask for a role that may read /cib, without exceptions.";
 
     public static String whyNotSee(String user) {

@@ -1,4 +1,4 @@
-/// Who may see a cluster, and who may change it.
+/// Decides from Pacemaker's ACLs who may see a cluster, and who may change it.
 @NullMarked
 package io.systole.control.access;
 

@@ -10,14 +10,14 @@ import io.systole.control.workflow.PendingChanges;
 import java.util.Optional;
 import java.util.Set;
 
-/// `balance=auto`: the next move that relieves a full host, if the cluster is calm enough for one.
+/// Implements the cluster option `balance=auto`: finds the next migration that relieves a full host, if the cluster is calm.
 public final class AutoBalance {
-    /// A shorter mean says too little.
+    /// How long each host must have measured its load. A shorter mean is unreliable.
     public static final int LEAST_MINUTES = 15;
 
     private AutoBalance() {}
 
-    /// To be asked first: it does not run the scheduler.
+    /// Returns whether the option is set. Call this first, because it does not run the scheduler.
     public static boolean isOn(Element document) {
         return CibValues.option(document, "balance").filter("auto"::equalsIgnoreCase).isPresent();
     }

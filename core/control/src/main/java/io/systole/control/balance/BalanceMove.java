@@ -9,16 +9,16 @@ import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 
-/// One `migrate` request, and its effect on both hosts.
+/// One migration that load balancing proposes, with its effect on the load of both hosts.
 ///
 /// @param resource   a VM, or its group
 /// @param companions the other resources that migrate with it
-/// @param forCpu     else the source is fuller by its memory
+/// @param forCpu     whether the source is fuller by CPU than by memory
 public record BalanceMove(
         String resource, List<String> companions, boolean forCpu, Effect from, Effect to) {
     private static final String REASON = "load balancing: ";
 
-    /// In percent of the host's capacity.
+    /// The load of a host before and after the move, in percent of its capacity.
     public record Effect(
             NodeName host, int cpuBefore, int cpuAfter, int memoryBefore, int memoryAfter) {
         static Effect of(HostLoad before, HostLoad after) {
@@ -57,17 +57,17 @@ public record BalanceMove(
         return new Request.MigrateResource(resource, to.host());
     }
 
-    /// For `why` and `history`.
+    /// Returns the reason that `why` and `history` show for the move.
     public String reason(Optional<String> remark) {
         return REASON + effect("to") + remark.map("; "::concat).orElse("");
     }
 
-    /// The CIB with the request and its reason, to which an operator may add a remark.
+    /// Returns the CIB with the request and its reason, to which an operator may add a remark.
     public Element in(Snapshot cluster, Optional<String> remark) {
         return request().because(request().in(cluster), reason(remark));
     }
 
-    /// Whether this reason is that of a move away from the host.
+    /// Returns whether this reason is that of a move away from the host.
     static boolean hasLeft(String reason, NodeName host) {
         return reason.startsWith(REASON + host + " ");
     }

@@ -3,7 +3,7 @@ package io.systole.control.balance;
 import io.systole.model.NameList;
 import java.util.List;
 
-/// Why a move that would relieve a host is not made.
+/// A reason why load balancing rejects a migration that would relieve a host.
 enum BalanceObstacle {
     EXCLUDED("has balance=false"),
     PINNED("is pinned"),

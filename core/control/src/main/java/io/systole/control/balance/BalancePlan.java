@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// The moves that would balance a cluster, in their order.
+/// The migrations that would balance the load of a cluster, in order, with the hosts' loads before and after them.
 ///
 /// @param notes why nothing, or no more, can move
 public record BalancePlan(
         List<BalanceMove> moves, List<String> notes, List<HostLoad> before, List<HostLoad> after) {
-    /// With more, the loads would have changed before the last move begins.
+    /// With more moves, the loads would have changed before the last one begins.
     public static final int MOST_MOVES = 10;
 
-    /// Also relieves hosts that are not full.
+    /// Plans the moves. Unlike [AutoBalance], it also relieves hosts that are not full.
     ///
     /// @param moved VMs that have been moved already
     public static BalancePlan of(ClusterView view, int mostMoves, Set<String> moved) {

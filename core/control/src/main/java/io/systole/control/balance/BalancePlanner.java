@@ -35,15 +35,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the moves that [ClusterLoad] ranks best, and keeps those that the scheduler makes without harm. For one plan.
+/// Builds one [BalancePlan]: simulates the moves that [ClusterLoad] ranks best, and keeps those that do no harm.
 final class BalancePlanner {
-    /// Trials for one move, times the number of resources: a trial takes longer in a larger cluster.
+    /// Limits the simulations per move times the number of resources, because a simulation takes longer in a larger cluster.
     private static final int TRIAL_BUDGET = 10_000;
 
-    /// So that one VM that can't move does not use up the trials.
+    /// The targets tried per VM, so that one VM that can't move does not use up the budget.
     private static final int MOST_TARGETS = 3;
 
-    /// With more resources, a trial of each move would take seconds.
+    /// With more resources than this, simulating each move separately would take seconds.
     private static final int LARGE = 200;
 
     private final ClusterView view;
@@ -55,12 +55,12 @@ final class BalancePlanner {
     private final Set<String> unhealthy = new HashSet<>();
     private final ResourceTree resources;
 
-    /// What has a colocation with something that is no clone.
+    /// The resources in colocations that involve no clone.
     private final Set<String> colocated = new HashSet<>();
 
     private final Map<String, PrimitiveState> states = new HashMap<>();
 
-    /// Targets by VM.
+    /// The rejected targets, by VM.
     private final Map<String, Set<NodeName>> rejected = new HashMap<>();
 
     private final Map<String, BalanceObstacle> obstacles = new TreeMap<>(NaturalOrder.INSTANCE);
@@ -70,7 +70,7 @@ final class BalancePlanner {
     private boolean isIncomplete;
     private @Nullable List<NodeName> atRisk;
 
-    /// @param isAutomatic only full hosts are relieved, and a VM that has moved rests
+    /// @param isAutomatic whether to relieve only full hosts, and to skip VMs that have moved recently
     static BalancePlan plan(
             ClusterView view, boolean isAutomatic, int mostMoves, Set<String> moved) {
         var planner = new BalancePlanner(view, isAutomatic, moved);
@@ -128,12 +128,12 @@ final class BalancePlanner {
                 colocated.addAll(List.of(it.resource(), it.with()));
     }
 
-    /// What a `migrate` request names: its group, or itself.
+    /// Returns the id that a `migrate` request must name: that of the primitive's group, or its own.
     private String movable(String primitive) {
         return resources.movable(primitive).orElse(primitive);
     }
 
-    /// Whether its move could move others.
+    /// Returns whether moving the primitive could move other resources.
     private boolean isTied(String primitive) {
         return !movable(primitive).equals(primitive) || colocated.contains(primitive);
     }
@@ -147,8 +147,8 @@ final class BalancePlanner {
                                 && !it.attribute("score", "").startsWith("-"));
     }
 
-    /// The best moves, if one trial shows that they can all be made and that nothing else moves. Each is tried by itself before it
-    /// is carried out.
+    /// Returns the best moves, if a single simulation shows that all are possible and that nothing else moves. Each is simulated
+    /// again by itself before it is executed.
     private Optional<List<BalanceMove>> together(int mostMoves) {
         var moves = new ArrayList<BalanceMove>();
         var targets = new LinkedHashMap<String, NodeName>();
@@ -160,14 +160,14 @@ final class BalancePlanner {
         }
         if (moves.isEmpty() || targets.keySet().stream().anyMatch(this::isTied))
             return Optional.empty();
-        MoveSimulation trial = trial(targets);
-        if (!trial.impact().outages().isEmpty()
-                || trial.failsCheck()
-                || trial.impact().live().size() != moves.size()
-                || !moves.stream().allMatch(it -> trial.migrates(it.resource(), it.to().host())))
+        MoveSimulation simulation = trial(targets);
+        if (!simulation.impact().outages().isEmpty()
+                || simulation.failsCheck()
+                || simulation.impact().live().size() != moves.size()
+                || !moves.stream().allMatch(it -> simulation.migrates(it.resource(), it.to().host())))
             return Optional.empty();
-        ClusterView next = trial.afterwards();
-        return next.isSettled() && isAsProtected(next, trial.impact().live())
+        ClusterView next = simulation.afterwards();
+        return next.isSettled() && isAsProtected(next, simulation.impact().live())
                 ? Optional.of(moves)
                 : Optional.empty();
     }
@@ -183,8 +183,8 @@ final class BalancePlanner {
     }
 
     private Optional<BalanceMove> next() {
-        int trials = Math.clamp(TRIAL_BUDGET / (states.size() + 1), 10, 100);
-        for (int i = 0; i < trials; i++) {
+        int maxSimulations = Math.clamp(TRIAL_BUDGET / (states.size() + 1), 10, 100);
+        for (int i = 0; i < maxSimulations; i++) {
             Optional<ClusterLoad.Move> best = candidates().findFirst();
             if (best.isEmpty()) return Optional.empty();
             Optional<BalanceMove> made = attempt(best.get());
@@ -194,7 +194,7 @@ final class BalancePlanner {
         return Optional.empty();
     }
 
-    /// The best first, without those that are known to fail. A large cluster has enough VMs that move alone.
+    /// Returns the moves not known to fail, the best first. In a large cluster, VMs that move alone come first: there are enough.
     private Stream<ClusterLoad.Move> candidates() {
         return loads
                 .candidates(
@@ -239,16 +239,16 @@ final class BalancePlanner {
                 .anyMatch(it ->
                         it.at().orElse(it.nextTry()).plus(Duration.ofDays(1)).isAfter(now.now())))
             return Optional.of(BalanceObstacle.FAILED_BEFORE);
-        // On request a VM may move on at once, but not back.
+        // A manual balancing may move a VM again at once, but not back.
         if (move.vm().isResting()
                 && (isAutomatic
                         || ResourceSettings.reason(now.document(), movable)
                                 .filter(it -> BalanceMove.hasLeft(it, move.target()))
                                 .isPresent())) return Optional.of(BalanceObstacle.RESTING);
-        for (PlacementPin wish : PlacementPin.of(now.document(), movable, now.now()))
-            if (wish.kind() == PlacementPin.Kind.PIN || wish.host().equals(move.target()))
+        for (PlacementPin pin : PlacementPin.of(now.document(), movable, now.now()))
+            if (pin.kind() == PlacementPin.Kind.PIN || pin.host().equals(move.target()))
                 return Optional.of(
-                        wish.kind() == PlacementPin.Kind.PIN
+                        pin.kind() == PlacementPin.Kind.PIN
                                 ? BalanceObstacle.PINNED
                                 : BalanceObstacle.NOT_ALLOWED);
         return Optional.empty();
@@ -258,11 +258,11 @@ final class BalancePlanner {
     private Optional<BalanceMove> attempt(ClusterLoad.Move move) {
         String vm = move.vm().resource();
         String movable = movable(vm);
-        MoveSimulation trial = trial(Map.of(movable, move.target()));
-        if (!trial.impact().outages().isEmpty()) return reject(move, BalanceObstacle.INTERRUPTS);
-        if (!trial.migrates(vm, move.target())) return reject(move, BalanceObstacle.NOT_ALLOWED);
-        if (trial.failsCheck()) return reject(move, BalanceObstacle.FAILS_CHECK);
-        List<ResourceImpact.Live> live = trial.impact().live();
+        MoveSimulation simulation = trial(Map.of(movable, move.target()));
+        if (!simulation.impact().outages().isEmpty()) return reject(move, BalanceObstacle.INTERRUPTS);
+        if (!simulation.migrates(vm, move.target())) return reject(move, BalanceObstacle.NOT_ALLOWED);
+        if (simulation.failsCheck()) return reject(move, BalanceObstacle.FAILS_CHECK);
+        List<ResourceImpact.Live> live = simulation.impact().live();
         List<ClusterLoad.Move> all =
                 live.stream()
                         .flatMap(one ->
@@ -273,7 +273,7 @@ final class BalancePlanner {
         if (!live.stream().allMatch(this::mayMigrate)
                 || all.stream().anyMatch(it -> evidentObstacle(it).isPresent())
                 || !loads.gainsBy(all, limits)) return reject(move, BalanceObstacle.COMPANIONS);
-        ClusterView next = trial.afterwards();
+        ClusterView next = simulation.afterwards();
         if (!next.isSettled())
             return reject(
                     move,
@@ -291,7 +291,7 @@ final class BalancePlanner {
     }
 
     /// @param all       the moves that change the load, this one included
-    /// @param migrating also the resources whose load is not measured
+    /// @param migrating all resources that migrate, including those whose load is not measured
     private BalanceMove accept(
             ClusterLoad.Move move, List<ClusterLoad.Move> all, List<String> migrating) {
         String movable = movable(move.vm().resource());
@@ -307,7 +307,7 @@ final class BalancePlanner {
                 effect(before, move.target()));
     }
 
-    /// No further host is at risk, and no VM has gone from a safe host to one that is.
+    /// Returns whether no further host is at risk, and no VM has moved from a safe host to one at risk.
     private boolean isAsProtected(ClusterView later, List<ResourceImpact.Live> moves) {
         List<NodeName> endangered = HostsAtRisk.of(later);
         if (endangered.isEmpty()) return true;
@@ -351,11 +351,11 @@ final class BalancePlanner {
                             : "Still full: %s.".formatted(NameList.and(full)));
         obstacles.keySet().removeAll(moved);
         for (BalanceObstacle obstacle : BalanceObstacle.values()) {
-            var those =
+            var vms =
                     obstacles.keySet().stream()
                             .filter(it -> obstacles.get(it) == obstacle)
                             .toList();
-            if (!those.isEmpty()) notes.add(obstacle.sentence(those));
+            if (!vms.isEmpty()) notes.add(obstacle.sentence(vms));
         }
         if (isIncomplete) notes.add("Only the most promising moves were tried.");
         if (obstacles.isEmpty() && !loads.hosts().isEmpty())

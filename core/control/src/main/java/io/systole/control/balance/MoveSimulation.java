@@ -10,7 +10,7 @@ import io.systole.scheduler.outage.ImpactReport;
 import io.systole.simulator.Simulation;
 import java.util.Map;
 
-/// What the scheduler makes of requests to migrate.
+/// The scheduler's decision for a copy of the CIB with migration requests. [BalancePlanner] tests its moves with it.
 ///
 /// @param moves the target of each VM or group
 record MoveSimulation(
@@ -34,7 +34,7 @@ record MoveSimulation(
                 .anyMatch(it -> it.blocks() && migrates(it.resource(), it.host()));
     }
 
-    /// When the migrations have ended, and their requests are removed.
+    /// Returns the cluster after the migrations have ended and their requests are removed.
     ClusterView afterwards() {
         Element document = Simulation.after(schedule).root();
         for (String resource : moves.keySet()) document = MigrationRule.end(document, resource);

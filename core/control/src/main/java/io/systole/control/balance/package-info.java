@@ -1,4 +1,4 @@
-/// Migrations that relieve hosts, each checked with the scheduler.
+/// Load balancing: plans migrations that relieve hosts, and simulates each with the scheduler.
 @NullMarked
 package io.systole.control.balance;
 

@@ -7,12 +7,12 @@ import io.systole.model.TaskName;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A step that changes what runs where. Monitors, notifications and bookkeeping are none.
+/// A step of a transition, reduced to what [PlanComparison] compares. Monitors, notifications and bookkeeping are left out.
 ///
-/// @param subject the resource, without an instance number, for schedulers may number differently; of a fencing, the host
+/// @param subject the resource without its instance number, because schedulers may number differently; for a fencing, the host
 /// @param target  where a migration goes
 public record ComparedAction(String subject, Kind kind, NodeName host, Optional<NodeName> target) {
-    /// In the order in which they happen to one subject.
+    /// The kinds of action, in the order in which they happen to one subject.
     public enum Kind {
         FENCE,
         UNFENCE,
@@ -23,7 +23,7 @@ public record ComparedAction(String subject, Kind kind, NodeName host, Optional<
         PROMOTE,
         RELOAD;
 
-        /// Whether it stops, demotes or moves what runs, or calls a fence device.
+        /// Returns whether the action stops, demotes or moves a running resource, or calls a fence device.
         boolean disturbs() {
             return switch (this) {
                 case FENCE, UNFENCE, DEMOTE, MIGRATE, STOP -> true;

@@ -6,7 +6,7 @@ import io.systole.control.comparison.ComparedAction.Kind;
 import io.systole.scheduler.explain.Why;
 import java.util.List;
 
-/// The differences of two plans in words.
+/// Renders a [PlanComparison] as text for the operator.
 public final class ComparisonText {
     private ComparisonText() {}
 

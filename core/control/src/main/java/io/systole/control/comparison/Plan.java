@@ -10,11 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// What a scheduler would do, in a form that does not depend on who wrote the graph.
+/// The actions that a scheduler has decided on, in a form that is comparable between Pacemaker's scheduler and Systole's.
 ///
 /// @param explanation only Systole has one
 public record Plan(List<ComparedAction> actions, Optional<Explanation> explanation) {
-    /// That of a cluster at rest.
+    /// The plan of an idle cluster.
     public static final Plan NOTHING = new Plan(List.of(), Optional.empty());
 
     public Plan {

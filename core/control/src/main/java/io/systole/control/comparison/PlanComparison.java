@@ -10,9 +10,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// What happens otherwise if one plan takes the place of another. The order of the steps is not compared.
+/// The differences between two plans for the same CIB, as shown before a handover of the scheduler. The order of steps is
+/// ignored.
 ///
-/// @param differences by the names of their subjects
+/// @param differences sorted by subject
 public record PlanComparison(List<PlanDifference> differences) {
     public PlanComparison {
         differences = List.copyOf(differences);

@@ -4,10 +4,10 @@ import io.systole.scheduler.explain.Why;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A resource or host with which two plans do different things.
+/// A resource or host that two plans treat differently, with the actions of each plan.
 ///
 /// @param whys Systole's reasons: for the second plan if that is Systole's, else for the first
-/// @param fencingReasons the same for a host
+/// @param fencingReasons Systole's reasons for fencing, if the subject is a host
 public record PlanDifference(
         String subject,
         List<ComparedAction> before,
@@ -21,7 +21,7 @@ public record PlanDifference(
         fencingReasons = List.copyOf(fencingReasons);
     }
 
-    /// Whether the second plan stops, demotes, moves or fences it.
+    /// Returns whether the second plan stops, demotes, moves or fences the subject.
     public boolean disturbs() {
         return after.stream().anyMatch(action -> action.kind().disturbs());
     }

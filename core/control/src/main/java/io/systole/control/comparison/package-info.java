@@ -1,4 +1,4 @@
-/// Where two plans for one document differ: those of two schedulers, or of two policies.
+/// Compares two plans for one CIB: those of two schedulers, or of two policies.
 @NullMarked
 package io.systole.control.comparison;
 

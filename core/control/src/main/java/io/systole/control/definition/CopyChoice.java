@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 
-/// Chooses the copy of a definition that replaces the others. It refuses where that could overwrite a newer copy, or somebody's edit.
+/// Chooses which host's copy of a VM definition replaces the others in `systole edit`. It refuses if that could overwrite a newer
+/// copy or a manual edit.
 public sealed interface CopyChoice {
     record Chosen(NodeName host, DefinitionCopy copy) implements CopyChoice {}
 
@@ -21,11 +22,11 @@ public sealed interface CopyChoice {
     /// The named host has an older version than another.
     record Superseded(NodeName by) implements CopyChoice {}
 
-    /// The hosts that answer have only older versions than the CIB names.
+    /// The reachable hosts have only versions older than the one that the CIB names.
     record OnlyOutdated(Chosen newest) implements CopyChoice {}
 
-    /// @param copies  that of the VM's host first
-    /// @param current as the CIB names it
+    /// @param copies  by host, the VM's host first
+    /// @param current the version that the CIB names
     /// @param named   the host that the operator has chosen
     static CopyChoice among(
             SequencedMap<NodeName, DefinitionCopy> copies,

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A domain XML or a file for `xl create`, and what the cluster must know of it.
+/// The parsed definition of a VM: a libvirt domain XML or a file for `xl create`, with the facts that the cluster needs.
 ///
 /// @param text       as written. It may hold passwords
 /// @param uuid       empty if it has none
 /// @param hypervisor libvirt's URI; empty for `xl`
 /// @param memory     in MiB
-/// @param unchecked  the elements that name something of the host, and that the reader does not know
+/// @param unchecked  the elements that refer to something on the host, and that the parser does not understand
 /// @param isTpmKept  whether libvirt keeps the state of the TPM when the domain stops
 public record Definition(
         Kind kind,
@@ -57,7 +57,7 @@ public record Definition(
         }
     }
 
-    /// The TPM state and the UEFI variables.
+    /// Returns the files with the TPM state and the UEFI variables.
     public List<HostUse> stateFiles() {
         return uses.stream().filter(HostUse::isState).toList();
     }
@@ -66,7 +66,7 @@ public record Definition(
         return obstacles.stream().noneMatch(MigrationObstacle::isCertain);
     }
 
-    /// The name of the domain as the agents read it, which they do in an invalid file too. Empty if they find none.
+    /// Returns the domain's name as the resource agents read it, even from an invalid file. Empty if they find none.
     public static String domainName(String text) {
         Matcher name = NAME.matcher(text);
         return name.find() ? Objects.requireNonNullElse(name.group(1), name.group(2)) : "";
@@ -81,7 +81,7 @@ public record Definition(
         };
     }
 
-    /// Reads the XML that libvirt has of a domain. No agent reads that, so it may have further `<name>` elements in its metadata.
+    /// Parses the XML that libvirt reports for a domain. No agent reads that, so its metadata may have further `<name>` elements.
     public static ParseResult ofGuest(String text) {
         return DomainXml.parse(text, false);
     }

@@ -2,8 +2,8 @@ package io.systole.control.definition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/// The checksum by which hosts compare their copies of a definition: that of POSIX's `cksum`, of the text without comments and white
-/// space. Hosts of different releases must agree on it.
+/// Computes the checksum by which hosts compare their copies of a VM definition: POSIX `cksum` of the text without comments and
+/// white space. Hosts of different releases must agree on it.
 public final class DefinitionChecksum {
     private static final int POLYNOMIAL = 0x04C11DB7;
 

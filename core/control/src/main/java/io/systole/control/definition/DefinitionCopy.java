@@ -17,17 +17,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One host's copy of a definition. A hidden file beside it lists the versions that Systole has written, so root's files alone say
-/// which of two copies is newer, and whether one was edited by hand.
+/// One host's copy of a VM definition file. A hidden file beside it lists the versions that Systole has written, so root's files
+/// alone show which of two copies is newer, and whether one was edited by hand.
 ///
 /// @param digest   SHA-256 of the file
 /// @param versions the latest first
 public record DefinitionCopy(
         String text, String digest, Instant modified, List<DefinitionVersion> versions) {
-    /// A host's own list has its copy however old that is. The others matter only for a file that is restored from a backup.
+    /// A host's list always includes its own copy, however old. Other old versions matter only for a file restored from a backup.
     private static final int MOST_VERSIONS = 50;
 
-    /// The path of the list of versions; `host.sh` has the same rule.
+    /// Returns the path of the list of versions. `host.sh` has the same rule.
     public static String versionsFile(String file) {
         return file.replaceFirst("([^/]+)$", ".$1.versions");
     }
@@ -60,7 +60,7 @@ public record DefinitionCopy(
         }
     }
 
-    /// The latest of the known versions if it has this text, and else the one after it.
+    /// Returns a copy with this text: as the latest known version if that has the same text, otherwise as the next one.
     public static DefinitionCopy next(String text, Stream<DefinitionVersion> known) {
         var versions =
                 new ArrayList<>(
@@ -76,7 +76,7 @@ public record DefinitionCopy(
         return new DefinitionCopy(text, digest, Instant.EPOCH, List.copyOf(versions));
     }
 
-    /// Empty if Systole has not written this content here.
+    /// Returns the version of this copy, or nothing if Systole has not written this content here.
     public Optional<DefinitionVersion> version() {
         return versionOf(digest);
     }
@@ -85,14 +85,15 @@ public record DefinitionCopy(
         return versions.stream().filter(it -> it.digest().equals(content)).findFirst();
     }
 
-    /// Whether Systole has written it, as this version or a later one.
+    /// Returns whether Systole has written this copy, as the wanted version or a later one.
     public boolean isAtLeast(DefinitionVersion wanted) {
         return version()
                 .filter(it -> it.equals(wanted) || it.number() > wanted.number())
                 .isPresent();
     }
 
-    /// Whether this copy may replace another without a person's decision: Systole has written both, and this one is not older.
+    /// Returns whether this copy may replace another without a person's decision: Systole has written both, and this one is not
+    /// older.
     public boolean supersedes(DefinitionCopy other) {
         Optional<DefinitionVersion> theirs = other.version().or(() -> versionOf(other.digest));
         return version().isPresent()
@@ -100,10 +101,10 @@ public record DefinitionCopy(
                 && theirs.get().number() <= version().get().number();
     }
 
-    /// The call that gives a host this copy. Its text has a line each with the digest that the file must still have and the versions,
-    /// then the definition.
+    /// Returns the call that writes this copy to a host. Its text has a line with the digest that the file must still have, a
+    /// line with the versions, and then the definition.
     ///
-    /// @param former what the host has
+    /// @param former the host's present copy
     public Call write(String file, Optional<DefinitionCopy> former) {
         // The list is written first, and the former file must stay known if the write ends there.
         String list =

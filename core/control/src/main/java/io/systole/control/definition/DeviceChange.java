@@ -2,7 +2,7 @@ package io.systole.control.definition;
 
 import io.systole.cib.status.OutdatedDisk;
 
-/// One difference between a definition and a guest, or between two definitions.
+/// One difference in devices, memory or CPUs between a VM's definition and its running guest, or between two definitions.
 ///
 /// @param key     names the device in one word, such as `disk:vda`
 /// @param defined in words; empty if only the guest has the device
@@ -11,20 +11,20 @@ public record DeviceChange(Kind kind, String key, String defined, String used) {
     public enum Kind {
         /// The guest writes to another image, as after a snapshot, a commit or a pivot.
         IMAGE,
-        /// The same, and the defined image is a backing file of the used one.
+        /// Like [#IMAGE], and the defined image is a backing file of the used one.
         OVERLAY,
-        /// A drive that is only read has another image.
+        /// A read-only drive has another image.
         MEDIUM,
         /// A device, memory or CPUs were added or removed.
         HARDWARE
     }
 
-    /// Whether a start from the definition would lose what the guest has written.
+    /// Returns whether a start from the definition would lose what the guest has written.
     public boolean isOfImage() {
         return kind == Kind.IMAGE || kind == Kind.OVERLAY;
     }
 
-    /// Of a change of an image.
+    /// Converts a change for which [#isOfImage] holds.
     public OutdatedDisk asOutdatedDisk() {
         return new OutdatedDisk(key.substring(key.indexOf(':') + 1), defined, used);
     }
@@ -33,7 +33,7 @@ public record DeviceChange(Kind kind, String key, String defined, String used) {
         return "disk:" + target;
     }
 
-    /// What the guest has, such as "4 CPUs instead of 2 CPUs".
+    /// Describes what the guest has, such as "4 CPUs instead of 2 CPUs".
     public String describe() {
         if (defined.isEmpty()) return used;
         return used.isEmpty() ? "not " + defined : used + " instead of " + defined;

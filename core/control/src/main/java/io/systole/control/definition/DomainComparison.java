@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Compares a libvirt definition with a running guest, or with another definition, in what can be changed while a guest runs. The XML
-/// of a guest has many defaults and run-time details, which are no differences.
+/// Compares a libvirt definition with a running guest, or with another definition, in what can be changed while a guest runs. The
+/// XML of a guest has many defaults and run-time details, which are no differences.
 public final class DomainComparison {
     private static final List<String> DEVICES =
             List.of("disk", "interface", "hostdev", "filesystem", "memory");
@@ -40,7 +40,7 @@ public final class DomainComparison {
                     used.child("vcpu"));
     }
 
-    /// Empty for Xen's files.
+    /// Returns the differences; none for Xen definitions.
     public static List<DeviceChange> between(Definition defined, Definition used) {
         if (defined.kind() == Definition.Kind.XEN) return List.of();
         return new DomainComparison(
@@ -48,14 +48,14 @@ public final class DomainComparison {
                 .pairs.stream().map(Pair::change).toList();
     }
 
-    /// The images of a libvirt definition, in each of the words in which a change may name them.
+    /// Returns the disk images of a libvirt definition, in every form in which a [DeviceChange] may name them.
     public static List<String> images(Definition definition) {
         return DomainXml.below(new XmlText(definition.text()).root(), "devices", "disk")
                 .flatMap(it -> new DomainDisk(it).labels().stream())
                 .toList();
     }
 
-    /// Whether the definition names the outdated image for that disk.
+    /// Returns whether the definition names the outdated image for that disk.
     public static boolean isOutdated(Definition definition, OutdatedDisk disk) {
         return definition.kind() == Definition.Kind.LIBVIRT
                 && DomainXml.below(new XmlText(definition.text()).root(), "devices", "disk")
@@ -176,8 +176,8 @@ public final class DomainComparison {
         return count + (count.equals("1") ? " CPU" : " CPUs");
     }
 
-    private static long size(Element domain, String name, long usual) {
-        return domain.child(name).map(it -> DomainXml.bytes(it).orElse(usual)).orElse(usual);
+    private static long size(Element domain, String name, long fallback) {
+        return domain.child(name).map(it -> DomainXml.bytes(it).orElse(fallback)).orElse(fallback);
     }
 
     private static String memory(long bytes) {

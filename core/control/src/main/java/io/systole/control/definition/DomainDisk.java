@@ -4,9 +4,9 @@ import io.systole.cib.document.Element;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A `<disk>` of a libvirt domain.
+/// Reads a `<disk>` element of a libvirt domain XML.
 record DomainDisk(Element element) {
-    /// The path, or `POOL/VOLUME`, in the `<source>` of an element. Empty if it has none, or a source on the network.
+    /// Returns the path, or `POOL/VOLUME`, in an element's `<source>`. Empty if it has no source, or a network source.
     static String path(Element parent) {
         return parent.child("source")
                 .flatMap(source ->
@@ -20,7 +20,7 @@ record DomainDisk(Element element) {
                 .orElse("");
     }
 
-    /// The same with a name for a source on the network.
+    /// Like [#path], but returns `PROTOCOL:NAME` for a network source.
     private static String image(Element parent) {
         return parent.child("source")
                 .flatMap(source ->
@@ -51,12 +51,12 @@ record DomainDisk(Element element) {
                 .anyMatch(it -> it.attribute("startupPolicy", "").equals("optional"));
     }
 
-    /// The guest writes to an overlay that libvirt discards.
+    /// Returns whether the guest writes to an overlay that libvirt discards.
     boolean isTransient() {
         return element.child("transient").isPresent();
     }
 
-    /// From the top down.
+    /// Returns the backing chain, from the top down.
     List<Element> backingStores() {
         var chain = new ArrayList<Element>();
         for (var next = element.child("backingStore");
@@ -66,12 +66,12 @@ record DomainDisk(Element element) {
         return chain;
     }
 
-    /// Those that the XML lists. If it lists none, libvirt reads them from the images.
+    /// Returns the backing images that the XML lists. If it lists none, libvirt reads them from the images.
     List<String> backingImages() {
         return backingStores().stream().map(DomainDisk::image).toList();
     }
 
-    /// The image in words, with more detail each. Two disks are described by the first in which they differ.
+    /// Returns descriptions of the image, in increasing detail. Two disks are described by the first in which they differ.
     List<String> labels() {
         return List.of(
                 image(),

@@ -19,7 +19,7 @@ public final class DomainEditor {
         xml = new XmlText(definition.text());
     }
 
-    /// The definition with some of the changes that a guest has.
+    /// Returns the definition with the selected changes of the running guest applied.
     public static Definition adopting(
             Definition definition, Definition guest, Predicate<DeviceChange> which) {
         var editor = new DomainEditor(definition);
@@ -35,7 +35,7 @@ public final class DomainEditor {
         return editor.result();
     }
 
-    /// The definition with this UUID, unless it has one.
+    /// Returns the definition with this UUID, unless it has one already.
     public static Definition withUuid(Definition definition, String uuid) {
         if (!definition.uuid().isEmpty()) return definition;
         var editor = new DomainEditor(definition);
@@ -43,7 +43,7 @@ public final class DomainEditor {
         return editor.result();
     }
 
-    /// The definition with a TPM whose state libvirt keeps, and with the note of this copy.
+    /// Returns the definition with a persistent TPM state, and with the [StateCopy] in its metadata.
     public static Definition keepingState(Definition definition, Optional<StateCopy> copy) {
         var editor = new DomainEditor(definition);
         for (int i = 0; i < DomainXml.tpmBackends(editor.xml.root()).count(); i++) {
@@ -110,8 +110,8 @@ public final class DomainEditor {
                                     : used.get());
     }
 
-    /// A backing chain is written only where the definition lists one. Otherwise libvirt reads it from the images, which stays true
-    /// after a commit.
+    /// A backing chain is written only where the definition lists one. Otherwise libvirt reads it from the images, which stays
+    /// true after a commit.
     private static Element withImage(Element disk, Element used) {
         boolean listsChain = !new DomainDisk(disk).backingImages().isEmpty();
         Element driver = disk.child("driver").orElse(Element.of("driver", "name", "qemu"));
@@ -124,7 +124,7 @@ public final class DomainEditor {
         return disk.with("type", used.attribute("type", "file")).withChildren(children);
     }
 
-    /// A device without what libvirt has chosen for the running guest.
+    /// Returns the device without the details that libvirt has chosen at run time.
     private Element inactive(Element device) {
         var chosen = new ArrayList<>(List.of("mirror"));
         if (device.children("alias").noneMatch(it -> it.attribute("name", "").startsWith("ua-")))

@@ -7,12 +7,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// One fact that a host knows about a domain.
+/// One line of a host's list of domains, such as that a domain is defined there, runs, or starts at boot.
 ///
 /// @param file empty unless the fact is about a file
 public record DomainFact(NodeName host, Fact fact, String domain, String file) {
     public enum Fact {
-        /// In libvirt, whether it runs or not.
+        /// libvirt has the domain, whether it runs or not.
         DEFINED,
         RUNNING,
         /// libvirt has a managed save image.
@@ -20,9 +20,9 @@ public record DomainFact(NodeName host, Fact fact, String domain, String file) {
         SNAPSHOTS,
         AUTOSTART,
         XEN_RUNNING,
-        /// A file below `/etc/xen` has this name in it.
+        /// A file below `/etc/xen` names the domain.
         XEN_FILE,
-        /// One of the definitions that were asked about has this name in it.
+        /// One of the definition files given in the call names the domain.
         NAMED
     }
 

@@ -3,10 +3,11 @@ package io.systole.control.definition;
 import io.systole.model.NodeName;
 import java.util.List;
 
-/// The files and hypervisors of the hosts, as root sees them. To be used by any thread.
+/// Root access to the definition files and hypervisors of the hosts, by a fixed set of [Verb]s. Implementations are thread-safe.
 public interface DomainHosts {
     enum Verb {
-        /// Prints lines of `FACT DOMAIN FILE CONTENT`, separated by tabs; see [DomainFact]. The text lists further definitions, one a line.
+        /// Prints lines of `FACT DOMAIN FILE CONTENT`, separated by tabs; see [DomainFact]. The text lists further definitions,
+        /// one a line.
         LIST,
         /// Prints the XML with which libvirt would start the domain.
         DUMP,
@@ -22,14 +23,14 @@ public interface DomainHosts {
 
         /// Checks the text against libvirt's schema, if libvirt is installed.
         VALIDATE,
-        /// Replaces a definition atomically, unless it has changed since it was read. It keeps the former content as `FILE.previous`.
-        /// See [DefinitionCopy#write].
+        /// Replaces a definition atomically, unless it has changed since it was read. It keeps the former content as
+        /// `FILE.previous`. See [DefinitionCopy#write].
         WRITE,
 
         /// Saves the state files of the domain that the text defines, if this host runs it or has newer ones; see [StateCopy].
         SAVE_STATE,
 
-        /// Has libvirt look for its hooks again.
+        /// Makes libvirt reload its hooks.
         ACTIVATE_HOOK,
 
         /// Replaces libvirt's own definition of the domain by the text, if it has one.
@@ -39,7 +40,7 @@ public interface DomainHosts {
         UNDEFINE,
 
         DISABLE_AUTOSTART,
-        /// Runs the check of a resource's service, and prints what `check-guest now` does.
+        /// Runs the service check of a resource, and prints the output of `check-guest now`.
         CHECK
     }
 
@@ -68,7 +69,7 @@ public interface DomainHosts {
         }
     }
 
-    /// Whether this program runs as root.
+    /// Returns whether this program runs as root.
     boolean isAllowed();
 
     /// Makes the calls in their order, over one connection, and returns a reply for each.

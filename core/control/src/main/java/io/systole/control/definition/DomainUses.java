@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds what a libvirt domain uses of its host, and what keeps it from migrating.
+/// Finds the files, devices and bridges of the host that a libvirt domain uses, and the obstacles to its live migration.
 final class DomainUses {
     private final Set<HostUse> uses = new LinkedHashSet<>();
     private final Set<MigrationObstacle> obstacles = new LinkedHashSet<>();
@@ -110,7 +110,7 @@ final class DomainUses {
         }
     }
 
-    /// Notes an element that has a path anywhere in it.
+    /// Records an element as unchecked if it contains a path.
     private void unknown(Element element) {
         element.everything()
                 .filter(it -> !it.name().matches("target|alias"))

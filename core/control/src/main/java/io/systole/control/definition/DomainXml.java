@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/// Reads libvirt's domain XML.
+/// Parses libvirt's domain XML into a [Definition].
 final class DomainXml {
     private DomainXml() {}
 
@@ -60,7 +60,7 @@ final class DomainXml {
                         .allMatch(it -> it.attribute("persistent_state", "").equals("yes")));
     }
 
-    /// Of an element such as `<memory unit='GiB'>2</memory>`.
+    /// Returns the bytes in an element such as `<memory unit='GiB'>2</memory>`.
     static OptionalLong bytes(Element size) {
         String unit = size.attribute("unit", "KiB").toLowerCase(Locale.ROOT);
         if (!size.text().strip().matches("\\d{1,18}") || !unit.matches("b|bytes?|[kmgtpe](i?b)?"))
@@ -76,7 +76,7 @@ final class DomainXml {
                 .orElse("1");
     }
 
-    /// As libvirt writes it, also in the path of the TPM state.
+    /// Normalizes a UUID to the form that libvirt writes, also in the path of the TPM state.
     private static String uuid(String written) {
         return written.toLowerCase(Locale.ROOT)
                 .replaceFirst("^(\\w{8})(\\w{4})(\\w{4})(\\w{4})(\\w{12})$", "$1-$2-$3-$4-$5");

@@ -14,7 +14,7 @@ public record HostUse(Role role, String source) {
         DIRECTORY,
         /// A backing file, an ISO image, a kernel or firmware. Each host may have a copy of its own.
         READ_ONLY,
-        /// An image without which the guest starts, too.
+        /// An image that the guest can start without.
         OPTIONAL,
         /// The UEFI variables. libvirt creates the file if it is missing.
         NVRAM,
@@ -23,12 +23,12 @@ public record HostUse(Role role, String source) {
         BRIDGE
     }
 
-    /// Whether it is a file or device without which the guest can't start.
+    /// Returns whether it is a file or device without which the guest can't start.
     public boolean isRequiredFile() {
         return isData() || role == Role.READ_ONLY;
     }
 
-    /// Whether all hosts must see the same content.
+    /// Returns whether all hosts must see the same content.
     public boolean isData() {
         return role == Role.DISK || role == Role.DIRECTORY;
     }
@@ -37,7 +37,7 @@ public record HostUse(Role role, String source) {
         return role == Role.NVRAM || role == Role.TPM_STATE;
     }
 
-    /// The state files in words: "UEFI variables and TPM state".
+    /// Describes the state files, such as "UEFI variables and TPM state".
     public static String describeState(List<HostUse> files) {
         return NameList.and(
                 files.stream()

@@ -1,6 +1,6 @@
 package io.systole.control.definition;
 
-/// A part of a definition because of which the hypervisor refuses a live migration.
+/// A device or setting in a VM's definition that makes the hypervisor refuse a live migration.
 ///
 /// @param subject the element or setting
 public record MigrationObstacle(Kind kind, String subject) {
@@ -8,7 +8,7 @@ public record MigrationObstacle(Kind kind, String subject) {
         HOST_DEVICE,
         /// A CPU feature, a kind of memory or a setting that ties the guest to its host.
         SETTING,
-        /// It depends on the versions, or on what the guest does.
+        /// A refusal depends on the software versions, or on what the guest does.
         POSSIBLE
     }
 
@@ -16,7 +16,7 @@ public record MigrationObstacle(Kind kind, String subject) {
         return kind != Kind.POSSIBLE;
     }
 
-    /// A clause without its subject, the VM.
+    /// Returns a clause that is to follow the VM's name.
     public String describe() {
         return switch (kind) {
             case HOST_DEVICE ->

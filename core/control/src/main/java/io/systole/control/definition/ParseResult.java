@@ -1,6 +1,6 @@
 package io.systole.control.definition;
 
-/// The result of reading a definition.
+/// The result of parsing a VM's domain XML or xl configuration: a [Definition], or an error with its line.
 public sealed interface ParseResult permits Definition, ParseResult.Invalid {
     /// @param line 0 if the problem has no single place
     record Invalid(int line, String what) implements ParseResult {

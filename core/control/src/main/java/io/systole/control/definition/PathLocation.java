@@ -2,7 +2,7 @@ package io.systole.control.definition;
 
 import java.util.List;
 
-/// Where a path leads on one host.
+/// What a path resolves to on one host: whether it exists, its kind of storage, and its real names.
 ///
 /// @param type  `block`, `network`, or the type of the file system. A missing file has that of its directory
 /// @param names the path without links; for a device also its names below `/dev`
@@ -10,7 +10,7 @@ public record PathLocation(boolean exists, String type, List<String> names) {
     private static final String SHARED =
             "network|nfs4?|cifs|smb3|ceph|gfs2|ocfs2|lustre|gpfs|beegfs|virtiofs|9p|fuse\\.(glusterfs|ceph.*|mfs|moosefs|lizardfs)";
 
-    /// What all supported versions of libvirt take for shared storage.
+    /// The types that all supported versions of libvirt treat as shared storage.
     private static final String SHARED_FOR_LIBVIRT =
             "block|network|nfs4?|cifs|smb3|ceph|gfs2|ocfs2|gpfs|fuse\\.glusterfs";
 
@@ -29,7 +29,7 @@ public record PathLocation(boolean exists, String type, List<String> names) {
         return type.matches(SHARED);
     }
 
-    /// If not, libvirt refuses a migration as unsafe.
+    /// Returns whether libvirt treats this as shared storage. If not, it refuses a migration as unsafe.
     public boolean isSharedForLibvirt() {
         return type.matches(SHARED_FOR_LIBVIRT);
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 /// Where Systole keeps a copy of a guest's TPM state and UEFI variables. It is noted in the `<metadata>` of the definition, so
 /// libvirt's hook gets it with the XML of each domain that starts or stops.
 ///
-/// The originals stay on the host. On shared storage, swtpm's lock would make each migration fail, and libvirt would then delete the
-/// state.
+/// The originals stay on the host. On shared storage, swtpm's lock would make each migration fail, and libvirt would then delete
+/// the state.
 ///
 /// @param directory     on shared storage; each domain has a subdirectory named after its UUID, so that a clone gets its own
 /// @param includesNvram false if the UEFI variables are on shared storage themselves
@@ -46,7 +46,7 @@ public record StateCopy(String directory, boolean includesNvram) {
                 includesNvram ? "yes" : "no");
     }
 
-    /// As `virsh metadata --set` takes it.
+    /// Returns the XML for `virsh metadata --set`.
     public String metadata() {
         return XmlText.write(
                 Element.of("state", element().without("xmlns:systole").attributes(), List.of()),
@@ -58,7 +58,7 @@ public record StateCopy(String directory, boolean includesNvram) {
                 || (file.role() == HostUse.Role.NVRAM && includesNvram);
     }
 
-    /// The path of the copy of a state file.
+    /// Returns the path of the copy of a state file.
     public String of(HostUse file, Definition domain) {
         return "%s/%s/%s"
                 .formatted(

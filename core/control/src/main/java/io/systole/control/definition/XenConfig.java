@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads a file for `xl create`: settings whose values are strings, numbers or lists, as in xl.cfg(5).
+/// Parses a file for `xl create` into a [Definition]. Its settings are strings, numbers or lists, as in xl.cfg(5).
 final class XenConfig {
     private static final String STRING = "\"(?:[^\"\\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)*+'";
     private static final String ATOM = STRING + "|\\d[\\da-fx]*+";
@@ -86,8 +86,8 @@ final class XenConfig {
                 .toList();
     }
 
-    private static String first(Map<String, List<String>> settings, String name, String usual) {
-        return settings.getOrDefault(name, List.of()).stream().findFirst().orElse(usual);
+    private static String first(Map<String, List<String>> settings, String name, String fallback) {
+        return settings.getOrDefault(name, List.of()).stream().findFirst().orElse(fallback);
     }
 
     private static List<HostUse> uses(Map<String, List<String>> settings) {

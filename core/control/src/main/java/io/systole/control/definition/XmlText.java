@@ -6,8 +6,8 @@ import java.io.StringReader;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A well-formed XML text with its elements. A change returns a new text, in which all else stays as it was written: comments, quotes
-/// and layout.
+/// Edits well-formed XML as text. Each change returns a new instance, in which everything else stays as it was written: comments,
+/// quotes and layout.
 final class XmlText {
     private static final Pattern MARKUP =
             Pattern.compile(
@@ -39,7 +39,7 @@ final class XmlText {
         return root;
     }
 
-    /// The start tags are in the order of [Element#everything].
+    /// Locates an element in the text. The start tags are in the order of [Element#everything].
     private Span span(Element element) {
         int index = root.everything().toList().indexOf(element);
         Matcher tag = MARKUP.matcher(text);
@@ -57,7 +57,7 @@ final class XmlText {
         return new XmlText(text.substring(0, from) + inserted + text.substring(to));
     }
 
-    /// The line break and indentation before this offset; empty if other text precedes it on its line.
+    /// Returns the line break and indentation before this offset; empty if other text precedes it on its line.
     private String margin(int offset) {
         int line = text.lastIndexOf('\n', offset);
         if (line < 0 || !text.substring(line, offset).isBlank()) return "";
@@ -74,7 +74,7 @@ final class XmlText {
         return splice(span.start - margin(span.start).length(), span.end, "");
     }
 
-    /// With a new element after this one, on a line of its own.
+    /// Inserts an element after `before`, on a line of its own.
     XmlText inserting(Element before, Element added) {
         Span span = span(before);
         String margin = margin(span.start);
@@ -97,7 +97,7 @@ final class XmlText {
         return splice(end, end, " " + name + "=" + quoted(value));
     }
 
-    /// In libvirt's style.
+    /// Formats an element in libvirt's style.
     ///
     /// @param margin precedes each further line; empty for one line
     static String write(Element element, String margin) {

@@ -1,4 +1,5 @@
-/// The definitions of libvirt domains and Xen guests, and the interface to the hosts that keep them.
+/// Parses, compares and edits VM definitions (libvirt domain XML and xl files), and has the interface to the hosts that store
+/// them.
 @NullMarked
 package io.systole.control.definition;
 

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Settings with which the agents of VMs do harm.
+/// Finds harmful settings of the agents `VirtualDomain` and `Xen` for `systole doctor`: a definition in libvirt's own directory,
+/// or a short stop timeout.
 final class AgentDiagnostic {
     private static final String LIBVIRTS_DIRECTORY = "/etc/libvirt/qemu/";
     private static final Duration SHORTEST_STOP = Duration.ofSeconds(60);
@@ -26,7 +27,7 @@ final class AgentDiagnostic {
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         Observation observed = cluster.snapshot().observe();
         var misplaced = new ArrayList<String>();
-        var hurried = new ArrayList<String>();
+        var withShortStop = new ArrayList<String>();
         for (PlacedResource vm : cluster.status().machines()) {
             String agent = observed.agent(vm.id()).map(AgentName::type).orElse("");
             if (!agent.equals("VirtualDomain") && !agent.equals("Xen")) continue;
@@ -37,7 +38,7 @@ final class AgentDiagnostic {
                 misplaced.add(vm.id());
             if (waitsForShutdown(parameters)
                     && observed.timeout(vm.id(), Task.STOP).compareTo(SHORTEST_STOP) < 0)
-                hurried.add(vm.id());
+                withShortStop.add(vm.id());
         }
         if (!misplaced.isEmpty())
             found.accept(
@@ -49,7 +50,7 @@ final class AgentDiagnostic {
                                             misplaced.size() == 1 ? "is" : "are",
                                             LIBVIRTS_DIRECTORY),
                             "The agent undefines the domain, and libvirt then removes that file: a later start can fail. Copy it to another directory on each host, and change the parameter config. With on-change=keep that needs no restart."));
-        if (!hurried.isEmpty()) found.accept(shortStop(cluster, hurried));
+        if (!withShortStop.isEmpty()) found.accept(shortStop(cluster, withShortStop));
     }
 
     private static boolean waitsForShutdown(Map<String, String> parameters) {

@@ -8,7 +8,7 @@ import io.systole.control.report.SchedulerNotice;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Parts of the configuration that don't do what was intended, and what the scheduler daemon says of the document.
+/// Reports the validation problems of the CIB, and the scheduler daemon's notices, as findings of `systole doctor`.
 final class CibDiagnostic {
     private CibDiagnostic() {}
 

@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Constraints on clones that say less, or more, than was probably meant.
+/// Finds likely mistakes in constraints on clones for `systole doctor`: a missing `interleave` or `with-rsc-role`.
 final class CloneDiagnostic {
     private final DiagnosisContext cluster;
     private final ResourceTree resources;
@@ -25,13 +25,13 @@ final class CloneDiagnostic {
     }
 
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
-        var check = new CloneDiagnostic(cluster);
+        var diagnostic = new CloneDiagnostic(cluster);
         // Under Pacemaker's rules the audit finds the restarts that follow.
         if (cluster.snapshot().policy() == Policy.CONTINUITY || cluster.audit().isEmpty())
-            check.withoutInterleave().map(check::interleave).forEach(found);
+            diagnostic.withoutInterleave().map(diagnostic::interleave).forEach(found);
         CibValues.entries(cluster.document(), "constraints")
-                .filter(check::lacksRole)
-                .map(check::role)
+                .filter(diagnostic::lacksRole)
+                .map(diagnostic::role)
                 .forEach(found);
     }
 
@@ -39,7 +39,7 @@ final class CloneDiagnostic {
         return resources.find(resource).orElse(null) instanceof CloneDefinition;
     }
 
-    /// An explicit `interleave=false` is a decision.
+    /// Returns the orderings of clones that lack `interleave`. An explicit `false` counts as intended.
     private Stream<Ordering> withoutInterleave() {
         var seen = new HashSet<String>();
         return dependencies.starts().stream()

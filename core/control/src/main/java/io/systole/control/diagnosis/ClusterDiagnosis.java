@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Examines a cluster.
+/// Runs all diagnostics of `systole doctor`, and collects their [Finding]s.
 public final class ClusterDiagnosis {
-    /// Adds what it finds.
+    /// A diagnostic: looks for one kind of risk, and passes its findings to `found`.
     @FunctionalInterface
     private interface Check {
         void examine(DiagnosisContext cluster, Consumer<Finding> found);
@@ -38,12 +38,12 @@ public final class ClusterDiagnosis {
                     CloneDiagnostic::examine,
                     CibDiagnostic::examine);
 
-    /// Hosts times VMs up to which the drain and the loss of each host are tried. That takes some seconds.
+    /// The largest product of hosts and VMs for which each host's drain and loss are simulated. That takes some seconds.
     private static final int MOST_TRIED = 2000;
 
     private ClusterDiagnosis() {}
 
-    /// What `doctor` finds from another machine, which can't ask for the hosts' installations.
+    /// Returns the findings for a client outside the cluster, which can't query what is installed on the hosts.
     public static List<Finding> of(Fencer fencer, Snapshot snapshot, ClusterStatus status) {
         return of(
                 new DiagnosisContext(
@@ -55,7 +55,7 @@ public final class ClusterDiagnosis {
                         Optional.empty()));
     }
 
-    /// Empty if it would take too long.
+    /// Simulates the drain and the loss of each host. Returns nothing if that would take too long.
     public static Optional<Audit> audit(
             Snapshot snapshot, ClusterStatus status, Audit.Workers workers) {
         return status.hosts().size() * status.machines().size() <= MOST_TRIED
@@ -63,10 +63,10 @@ public final class ClusterDiagnosis {
                 : Optional.empty();
     }
 
-    /// The worst first.
+    /// Returns all findings, the worst first.
     public static List<Finding> of(DiagnosisContext cluster) {
         var findings = new ArrayList<>(cluster.dangers().all());
-        for (Check check : CHECKS) check.examine(cluster, findings::add);
+        for (Check diagnostic : CHECKS) diagnostic.examine(cluster, findings::add);
         findings.sort(Comparator.comparing(Finding::severity));
         return List.copyOf(findings);
     }

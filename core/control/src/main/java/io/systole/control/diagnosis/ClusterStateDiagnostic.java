@@ -29,7 +29,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The states of a whole cluster that an administrator checks first. `audit` and `doctor` both begin with them.
+/// Finds the most urgent dangers: a resource that is active twice, maintenance mode, no quorum, or no working fencing. Both
+/// `systole audit` and `systole doctor` begin with them.
 public final class ClusterStateDiagnostic {
     static final String DOWN =
             "If a host is lost and can't be fenced, its VMs are not started elsewhere.";
@@ -46,15 +47,15 @@ public final class ClusterStateDiagnostic {
         this.advisor = advisor;
     }
 
-    /// As far as a saved document shows them. The worst first.
+    /// Returns the dangers that a saved CIB shows, the worst first.
     public static List<Finding> of(Snapshot cluster) {
         var fencing =
                 HostFencing.of(
                         cluster, cluster.observe().primitives(), cluster.reports().fenceHistory());
         // Secrets may be masked.
         Schedule plan = Scheduler.schedule(cluster.cib(), cluster.now(), cluster.policy());
-        var dangers = new ClusterStateDiagnostic(cluster, fencing, Advisor.of(plan));
-        return Stream.concat(dangers.all().stream(), dangers.down().stream()).toList();
+        var diagnostic = new ClusterStateDiagnostic(cluster, fencing, Advisor.of(plan));
+        return Stream.concat(diagnostic.all().stream(), diagnostic.down().stream()).toList();
     }
 
     List<Finding> all() {
@@ -62,14 +63,15 @@ public final class ClusterStateDiagnostic {
                 .toList();
     }
 
-    /// Those that explain why `status` does not call the cluster protected.
+    /// Returns the findings that explain why `status` does not call the cluster protected.
     List<Finding> present() {
         return Stream.of(activeTwice(), maintenanceMode(), noQuorum(), noFencing())
                 .flatMap(it -> it)
                 .toList();
     }
 
-    /// What should run and stays down, unless that follows from the state of the whole cluster. `doctor` has it from `status`.
+    /// Finds resources that should run but stay down, unless the state of the whole cluster explains that. `doctor` gets them
+    /// from `status`.
     private Optional<Finding> down() {
         Observation state = cluster.observe();
         if (state.isInMaintenanceMode()
@@ -133,7 +135,7 @@ public final class ClusterStateDiagnostic {
                 NextStep.NONE);
     }
 
-    /// An unfinished exchange of the scheduler has its own way out.
+    /// An unfinished exchange of the scheduler also sets maintenance mode, but needs another fix.
     private Stream<Finding> maintenanceMode() {
         Optional<UnfinishedExchange> exchange = UnfinishedExchange.in(cluster.document());
         if (exchange.isPresent()) return Stream.of(exchange.get().finding(cluster.document()));
@@ -220,15 +222,15 @@ public final class ClusterStateDiagnostic {
     }
 
     private static Finding unfenceable(List<HostFencing> hosts) {
-        var trouble = hosts.getFirst().trouble().orElseThrow();
+        var problem = hosts.getFirst().trouble().orElseThrow();
         return Finding.danger(
                 "%s can't be fenced: %s."
                         .formatted(
                                 NameList.and(hosts.stream().map(HostFencing::host).toList()),
                                 hosts.size() == 1
-                                        ? trouble.reason()
-                                        : trouble.reason().replaceFirst(" it$", " them")),
-                DOWN + " " + trouble.remedy() + ".",
-                trouble.command());
+                                        ? problem.reason()
+                                        : problem.reason().replaceFirst(" it$", " them")),
+                DOWN + " " + problem.remedy() + ".",
+                problem.command());
     }
 }

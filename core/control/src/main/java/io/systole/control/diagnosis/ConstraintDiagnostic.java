@@ -4,7 +4,7 @@ import io.systole.control.edit.PlacementPin;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Constraints that somebody may have forgotten.
+/// Finds pins that may have been forgotten, for `systole doctor`: expired ones, and those without an expiry.
 final class ConstraintDiagnostic {
     private ConstraintDiagnostic() {}
 
@@ -17,10 +17,10 @@ final class ConstraintDiagnostic {
                             "They have no effect, and clutter the configuration.",
                             cluster.checked(it -> it.clearExpired(expired))));
         PlacementPin.lasting(cluster.document())
-                .forEach((resource, wish) ->
+                .forEach((resource, pin) ->
                         found.accept(
                                 Finding.advice(
-                                        wish.describe(resource) + ", with no expiry.",
+                                        pin.describe(resource) + ", with no expiry.",
                                         "It may be left from an earlier move, and limits where it can go.",
                                         cluster.checked(it -> it.unpin(resource)))));
     }

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// What a checkup looks at.
+/// The input that all diagnostics of `systole doctor` share.
 ///
 /// @param audit      missing if it would take too long
-/// @param schedulers of the hosts that are online
-/// @param isRecorded whether `systoled` starts with the host on which this is asked, if that is known
+/// @param schedulers the schedulers of the online hosts
+/// @param isRecorded whether `systoled` starts at boot on the local host, if that is known
 public record DiagnosisContext(
         Snapshot snapshot,
         ClusterStatus status,
@@ -45,7 +45,7 @@ public record DiagnosisContext(
                 Advisor.of(snapshot.schedule()));
     }
 
-    /// The command of a change, if that passes the gate.
+    /// Returns the change as a next step, if the [Advisor]'s simulation accepts it.
     NextStep checked(Function<Remedies, Stream<Remedy>> change) {
         return NextStep.checked(() -> advisor.check(change));
     }

@@ -9,7 +9,8 @@ import io.systole.control.status.NextStep;
 import io.systole.scheduler.migrationhistory.StrayGuest;
 import java.util.function.Consumer;
 
-/// What the agents don't report: guests outside the cluster's control, failed checks, risks in definitions, and what failed migrations have left.
+/// Reports VM problems that the resource agents miss, for `systole doctor`: stray guests, failed service checks, risks in
+/// definitions, autostart, and leftover domains.
 final class DomainDiagnostic {
     private DomainDiagnostic() {}
 

@@ -8,7 +8,7 @@ import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.HostScenario;
 import java.util.function.Consumer;
 
-/// What the drain of each host would interrupt needlessly, and which VMs could not leave.
+/// Reports for `systole doctor` what the drain of each host would interrupt needlessly, and which VMs could not leave.
 final class DrainDiagnostic {
     private DrainDiagnostic() {}
 

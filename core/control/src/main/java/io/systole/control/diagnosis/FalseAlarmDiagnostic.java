@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/// Monitors that have lately raised a false alarm.
+/// Finds monitors that have raised a false alarm in the last week, for `systole doctor`.
 final class FalseAlarmDiagnostic {
 
     private static final Duration LATELY = Duration.ofDays(7);

@@ -18,13 +18,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// When the network between two hosts fails, both keep the quorum and fence the other. Without a delay both go off.
+/// Finds two-host clusters without a fencing delay. When their network fails, both keep the quorum and may switch each other off.
 final class FenceRaceDiagnostic {
     private static final String BASE = "pcmk_delay_base";
     private static final String RANDOM = "pcmk_delay_max";
     private static final Duration DELAY = Duration.ofSeconds(15);
 
-    /// They switch nothing off, or have a single winner.
+    /// Fence agents that switch nothing off, or that have a single winner.
     private static final List<String> HARMLESS =
             List.of("fence_scsi", "fence_mpath", "fence_kdump", "fence_watchdog");
 
@@ -95,7 +95,7 @@ final class FenceRaceDiagnostic {
         return delay(host, RANDOM).compareTo(delay(host, BASE)) > 0;
     }
 
-    /// Pacemaker's own, and that of the agent.
+    /// Returns the sum of Pacemaker's fixed delay and the agent's own.
     private Duration delay(NodeName host) {
         return delay(host, BASE).plus(delay(host, "delay"));
     }
@@ -118,7 +118,7 @@ final class FenceRaceDiagnostic {
                 .orElse(Duration.ZERO);
     }
 
-    /// It delays only the fencing of the host whose resources have the higher priority.
+    /// `priority-fencing-delay` delays only the fencing of the host whose resources have the higher priority.
     private boolean hasPriorityDelay() {
         Observation state = cluster.observe();
         return state.option("priority-fencing-delay")

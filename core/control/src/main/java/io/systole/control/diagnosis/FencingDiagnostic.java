@@ -7,7 +7,7 @@ import io.systole.model.NodeName;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Fencing of which it is not known whether it works. What is known not to work is among the [ClusterStateDiagnostic].
+/// Finds hosts whose fencing is untested or of unknown state. [ClusterStateDiagnostic] reports fencing that is known not to work.
 final class FencingDiagnostic {
     private FencingDiagnostic() {}
 

@@ -5,17 +5,17 @@ import io.systole.model.Commands;
 import java.util.List;
 import java.util.Optional;
 
-/// Something that should be fixed.
+/// A risk that `systole doctor` or `systole audit` reports, with its severity and the next step.
 ///
 /// @param what   what is found, as a sentence
 /// @param reason why it matters, as a sentence
 /// @param next   what fixes it, or reports more
 public record Finding(Severity severity, String what, String reason, NextStep next) {
-    /// The worst first.
+    /// The severities, the worst first.
     public enum Severity {
         /// VMs stay down, or are damaged, if a host fails now.
         DANGER,
-        /// VMs are interrupted needlessly one day.
+        /// VMs may be interrupted needlessly.
         WARNING,
         ADVICE
     }
@@ -44,7 +44,7 @@ public record Finding(Severity severity, String what, String reason, NextStep ne
         return new Finding(Severity.ADVICE, what, reason, next);
     }
 
-    /// The reason, what the command interrupts, and what is not known about it.
+    /// Returns the reason, what the suggested command interrupts, and what was not simulated.
     public String why() {
         return reason
                 + next.caution().map(" As the cluster is now, %s."::formatted).orElse("")

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Whether the cluster can lose a host now.
+/// Reports for `systole doctor` if the loss of a host would leave resources down.
 final class HostLossDiagnostic {
     private HostLossDiagnostic() {}
 
@@ -33,7 +33,8 @@ final class HostLossDiagnostic {
                         .filter(it -> Drain.isOn(cluster.document(), it))
                         .toList();
         NextStep progress = NextStep.Known.MAINTENANCE_STATUS.with();
-        // After a drain, that host comes back first. A maintenance run sees to that itself.
+        // After a drain, the first step is to undrain that host. A maintenance run does that
+        // itself.
         Optional<NextStep> undrain =
                 protection
                         .command()
@@ -54,7 +55,7 @@ final class HostLossDiagnostic {
                 protection.level() == Level.AT_RISK || protection.level() == Level.UNPROTECTED;
         boolean isLastHost =
                 protection.level() == Level.IN_MAINTENANCE && protection.mayLose().isEmpty();
-        // The audit reports the same of all hosts.
+        // The audit reports the same risk for all hosts.
         if ((isAtRisk || isLastHost)
                 && homeless.isEmpty()
                 && unpromoted.isEmpty()
@@ -79,18 +80,18 @@ final class HostLossDiagnostic {
                                                 other(cluster, hosts.getFirst()))))));
     }
 
-    /// What stays down, with the hosts whose loss causes that.
+    /// Maps each list of resources that would stay down to the hosts whose loss causes that.
     private static Map<List<String>, List<NodeName>> homeless(DiagnosisContext cluster) {
         var homeless = new LinkedHashMap<List<String>, List<NodeName>>();
         for (Audit audit : cluster.audit().stream().toList())
-            for (EventImpact trial : audit.trials(HostScenario.LOST, cluster.status().policy())) {
+            for (EventImpact impact : audit.trials(HostScenario.LOST, cluster.status().policy())) {
                 List<String> resources =
-                        trial.surprises().stream()
+                        impact.surprises().stream()
                                 .filter(outage -> outage.to().isEmpty())
                                 .map(Outage::resource)
                                 .toList();
                 if (!resources.isEmpty())
-                    homeless.computeIfAbsent(resources, _ -> new ArrayList<>()).add(trial.host());
+                    homeless.computeIfAbsent(resources, _ -> new ArrayList<>()).add(impact.host());
             }
         return homeless;
     }

@@ -9,7 +9,8 @@ import io.systole.model.Policy;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Whether all hosts have the same programs, and whether these work.
+/// Finds installation problems for `systole doctor`: mixed schedulers or versions, and a `systoled` that is disabled or has
+/// failing tasks.
 final class InstallationDiagnostic {
     private InstallationDiagnostic() {}
 
@@ -69,7 +70,7 @@ final class InstallationDiagnostic {
                             NextStep.Known.SCHEDULER_STATUS.with()));
     }
 
-    /// Each host reports the version of its Pacemaker by this attribute.
+    /// Compares the Pacemaker versions of the hosts, by their attribute `#feature-set`.
     private static void pacemaker(DiagnosisContext cluster, Consumer<Finding> found) {
         List<String> versions =
                 cluster.document().child("status").stream()

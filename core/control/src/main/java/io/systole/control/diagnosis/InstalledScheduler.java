@@ -3,7 +3,7 @@ package io.systole.control.diagnosis;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
-/// The program that decides when this host coordinates the cluster.
+/// The scheduler that is installed on a host, and that decides while the host is the DC.
 ///
 /// @param systole the version of Systole; none if it is Pacemaker's own scheduler
 public record InstalledScheduler(NodeName host, Optional<String> systole) {}

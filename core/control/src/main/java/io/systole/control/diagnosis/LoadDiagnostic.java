@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Whether the load is known, and balancing has any room to work with.
+/// Finds hosts that are full by their measured load, or that report no load, for `systole doctor`.
 final class LoadDiagnostic {
     private LoadDiagnostic() {}
 
@@ -36,7 +36,7 @@ final class LoadDiagnostic {
                                 NextStep.Known.BALANCE_PLAN.with()));
     }
 
-    /// The hosts of which a finding says that `systoled` has no load report, or an old one.
+    /// Returns the hosts that already have a finding about a missing or outdated load report.
     static List<NodeName> silentHosts(DiagnosisContext cluster) {
         var hosts = new ArrayList<>(withoutReport(cluster));
         for (TaskFailure failure : cluster.status().failures())
@@ -45,7 +45,7 @@ final class LoadDiagnostic {
         return hosts;
     }
 
-    /// Without any report this is a saved or simulated cluster.
+    /// Returns the hosts without a load report. If no host has one, this is a saved or simulated cluster, and none is returned.
     private static List<NodeName> withoutReport(DiagnosisContext cluster) {
         var reports = cluster.snapshot().hostReports(LoadReport.TYPE);
         if (reports.stream().allMatch(it -> it.latest().isEmpty())) return List.of();

@@ -6,7 +6,7 @@ import io.systole.model.LenientParser;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/// Cluster options that hurt one day.
+/// Finds risky cluster options for `systole doctor`: `stop-all-resources`, and an unsuitable `no-quorum-policy`.
 final class OptionDiagnostic {
     private OptionDiagnostic() {}
 

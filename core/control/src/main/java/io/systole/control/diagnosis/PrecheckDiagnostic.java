@@ -10,9 +10,9 @@ import io.systole.control.workflow.ForcedMigrations;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What the hosts have found against migrations, and what they have not checked.
+/// Reports the problems that migration prechecks have found, and the prechecks that have not run, for `systole doctor`.
 final class PrecheckDiagnostic {
-    /// Each takes a plan.
+    /// Each examined problem costs a run of the scheduler.
     private static final int MAX_TRIALS = 50;
 
     private PrecheckDiagnostic() {}
@@ -46,7 +46,7 @@ final class PrecheckDiagnostic {
                     new Finding(Finding.Severity.ADVICE, warning.sentence(), warning.advice()));
     }
 
-    /// A host from which the VM is banned needs none of its files.
+    /// Returns whether the VM could migrate to that host at all. A host from which it is banned needs none of its files.
     private static boolean mayGoThere(Snapshot now, MigrationProblem problem) {
         Element moved =
                 MigrationRule.begin(now.document(), problem.resource(), problem.host(), now.now());

@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Whether the other hosts have the memory for the VMs of each host.
+/// Checks for `systole doctor` whether the VMs of each host would fit into the memory of the other hosts.
 final class RoomCheck {
     private RoomCheck() {}
 
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         List<HostStatus> hosts = cluster.status().hosts();
-        List<PlacedResource> machines = cluster.status().machines();
-        // If the scheduler counts memory, the loss of a host has been tried with it.
-        if (MemoryShortage.isPrevented(cluster.snapshot()) || machines.isEmpty()) return;
+        List<PlacedResource> vms = cluster.status().machines();
+        // If the scheduler counts memory, the simulated host losses cover this.
+        if (MemoryShortage.isPrevented(cluster.snapshot()) || vms.isEmpty()) return;
         var needs = needs(cluster);
         boolean hasCapacities =
                 hosts.stream().allMatch(it -> capacities(cluster, it).containsAll(needs));
@@ -38,7 +38,7 @@ final class RoomCheck {
                                 : "")
                         : " First give each host its capacity (the utilization %s), then set placement-strategy=balanced."
                                 .formatted(String.join(", ", needs));
-        List<MemoryShortage> shortages = MemoryShortage.of(cluster.snapshot(), hosts, machines);
+        List<MemoryShortage> shortages = MemoryShortage.of(cluster.snapshot(), hosts, vms);
         for (MemoryShortage shortage : shortages)
             found.accept(
                     new Finding(
@@ -66,7 +66,7 @@ final class RoomCheck {
                             next));
     }
 
-    /// The utilization attributes of the resources. With a placement strategy, a host that lacks one can't run them.
+    /// Returns the utilization attributes of the resources. With a placement strategy, a host that lacks one can't run them.
     private static List<String> needs(DiagnosisContext cluster) {
         var names =
                 CibValues.entries(cluster.document(), "resources")

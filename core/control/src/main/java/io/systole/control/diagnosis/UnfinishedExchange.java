@@ -6,7 +6,7 @@ import io.systole.control.status.NextStep;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
-/// An exchange of the DC's scheduler that is under way, or was killed, as `switch-scheduler` notes it in a cluster option.
+/// An exchange of the DC's scheduler that is under way or was killed. `switch-scheduler` records it in a cluster option.
 public record UnfinishedExchange(NodeName host) {
     public static final String OPTION = "systole-exchange";
 
@@ -25,7 +25,8 @@ public record UnfinishedExchange(NodeName host) {
         return "The exchange of the scheduler on %s is not finished.".formatted(host);
     }
 
-    /// Only the host itself knows which attributes it must get back; one that is offline needs none.
+    /// Returns the command that finishes the exchange. Only the host itself knows which attributes to restore; an offline one
+    /// needs none.
     public NextStep command(boolean isOnline) {
         return isOnline
                 ? NextStep.Known.FINISH_EXCHANGE_ON.with(host)

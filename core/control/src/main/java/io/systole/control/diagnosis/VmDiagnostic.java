@@ -35,13 +35,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Settings of VMs that hurt one day.
+/// Finds risky settings of VM resources for `systole doctor`, such as a missing `allow-migrate`, no stickiness, or a tight
+/// migration timeout.
 final class VmDiagnostic {
 
-    /// The default of Pacemaker.
+    /// Pacemaker's default timeout of an operation.
     private static final Duration USUAL_LIMIT = Duration.ofSeconds(20);
 
-    /// Each takes several plans.
+    /// The most VMs for which a fix is simulated. Each takes several runs of the scheduler.
     private static final int MOST_TRIED = 5;
 
     private final DiagnosisContext cluster;
@@ -68,24 +69,24 @@ final class VmDiagnostic {
     }
 
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
-        var check = new VmDiagnostic(cluster);
-        check.liveMigration(found);
-        check.migrationOptions(found);
-        check.stickiness(found);
-        check.management(found);
-        check.changes(found);
-        check.migrationChecks(found);
-        check.emptyMigrationChecks(found);
-        check.serviceChecks(found);
-        for (PrimitiveDefinition machine : check.machines) check.timeLimit(machine, found);
+        var diagnostic = new VmDiagnostic(cluster);
+        diagnostic.liveMigration(found);
+        diagnostic.migrationOptions(found);
+        diagnostic.stickiness(found);
+        diagnostic.management(found);
+        diagnostic.changes(found);
+        diagnostic.migrationChecks(found);
+        diagnostic.emptyMigrationChecks(found);
+        diagnostic.serviceChecks(found);
+        for (PrimitiveDefinition vm : diagnostic.machines) diagnostic.timeLimit(vm, found);
     }
 
     private List<String> those(Predicate<PrimitiveDefinition> which) {
         return machines.stream().filter(which).map(PrimitiveDefinition::id).toList();
     }
 
-    private Optional<String> setting(PrimitiveDefinition machine, String name) {
-        return Stream.of(machine.metaAttributes(), defaults)
+    private Optional<String> setting(PrimitiveDefinition vm, String name) {
+        return Stream.of(vm.metaAttributes(), defaults)
                 .flatMap(List::stream)
                 .flatMap(block -> block.pairs().stream())
                 .filter(pair -> pair.name().equals(name))
@@ -93,19 +94,19 @@ final class VmDiagnostic {
                 .findFirst();
     }
 
-    private boolean allowsMigration(PrimitiveDefinition machine) {
-        return setting(machine, "allow-migrate").filter(LenientParser::isTrue).isPresent();
+    private boolean allowsMigration(PrimitiveDefinition vm) {
+        return setting(vm, "allow-migrate").filter(LenientParser::isTrue).isPresent();
     }
 
-    /// Not for a VM that could not migrate anyway, such as one on a file system that only one host mounts.
+    /// Reports a missing `allow-migrate`, unless the VM could not migrate anyway, as on a file system that only one host mounts.
     private void liveMigration(Consumer<Finding> found) {
-        var cold = new ArrayList<>(those(machine -> !allowsMigration(machine)));
+        var cold = new ArrayList<>(those(vm -> !allowsMigration(vm)));
         for (VmFinding it : cluster.snapshot().reports().prechecks().findings())
             if (it.kind() == VmFinding.Kind.CANNOT_MIGRATE) cold.remove(it.resource());
         var helped = new ArrayList<String>();
         var fixes = new ArrayList<Fix>();
         for (String vm : cold.stream().limit(MOST_TRIED).toList()) {
-            // It may depend on an earlier one.
+            // This VM may depend on an earlier one, so their fixes are simulated together.
             helped.add(vm);
             allowMigration(vm, helped)
                     .ifPresentOrElse(
@@ -140,7 +141,7 @@ final class VmDiagnostic {
     private void migrationOptions(Consumer<Finding> found) {
         String remedy =
                 " Remove that option at the VM's next downtime: a changed parameter may restart it.";
-        List<String> postCopy = those(machine -> hasMigrationOption(machine, "postcopy"));
+        List<String> postCopy = those(vm -> hasMigrationOption(vm, "postcopy"));
         if (!postCopy.isEmpty())
             found.accept(
                     new Finding(
@@ -149,7 +150,7 @@ final class VmDiagnostic {
                                     .formatted(NameList.and(postCopy)),
                             "After the switch to post-copy neither host has the guest's whole memory."
                                     + remedy));
-        List<String> peerToPeer = those(machine -> hasMigrationOption(machine, "--p2p"));
+        List<String> peerToPeer = those(vm -> hasMigrationOption(vm, "--p2p"));
         if (!peerToPeer.isEmpty())
             found.accept(
                     new Finding(
@@ -160,8 +161,8 @@ final class VmDiagnostic {
                                     + remedy));
     }
 
-    private static boolean hasMigrationOption(PrimitiveDefinition machine, String text) {
-        return machine.instanceAttributes().stream()
+    private static boolean hasMigrationOption(PrimitiveDefinition vm, String text) {
+        return vm.instanceAttributes().stream()
                 .flatMap(block -> block.pairs().stream())
                 .anyMatch(pair ->
                         pair.name().equals("migrate_options") && pair.value().contains(text));
@@ -169,8 +170,8 @@ final class VmDiagnostic {
 
     private void stickiness(Consumer<Finding> found) {
         List<String> loose =
-                those(machine ->
-                        setting(machine, "resource-stickiness")
+                those(vm ->
+                        setting(vm, "resource-stickiness")
                                 .filter(value -> !value.equals("0"))
                                 .isEmpty());
         if (!loose.isEmpty())
@@ -186,9 +187,9 @@ final class VmDiagnostic {
     private void changes(Consumer<Finding> found) {
         if (cluster.snapshot().policy() == Policy.PACEMAKER) return;
         List<String> ineffective =
-                those(machine ->
-                        overwritesDefinition(machine)
-                                && setting(machine, "on-change")
+                those(vm ->
+                        overwritesDefinition(vm)
+                                && setting(vm, "on-change")
                                         .filter("keep"::equalsIgnoreCase)
                                         .isPresent());
         if (!ineffective.isEmpty())
@@ -200,8 +201,8 @@ final class VmDiagnostic {
                                     + others(ineffective),
                             command(ineffective, "on-change", "restart")));
         List<String> undecided =
-                those(machine ->
-                        setting(machine, "on-change").isEmpty() && !overwritesDefinition(machine));
+                those(vm ->
+                        setting(vm, "on-change").isEmpty() && !overwritesDefinition(vm));
         if (!undecided.isEmpty())
             found.accept(
                     Finding.advice(
@@ -212,18 +213,18 @@ final class VmDiagnostic {
                             command(undecided, "on-change", "keep")));
     }
 
-    private static boolean overwritesDefinition(PrimitiveDefinition machine) {
-        return machine.instanceAttributes().stream()
+    private static boolean overwritesDefinition(PrimitiveDefinition vm) {
+        return vm.instanceAttributes().stream()
                 .flatMap(block -> block.pairs().stream())
                 .anyMatch(pair ->
-                        machine.agent().overwritesDefinition(Map.of(pair.name(), pair.value())));
+                        vm.agent().overwritesDefinition(Map.of(pair.name(), pair.value())));
     }
 
     private void migrationChecks(Consumer<Finding> found) {
         if (pacemaker.recordsMigrationsSeparately()) return;
         List<String> ineffective =
-                those(machine ->
-                        setting(machine, "migration-check")
+                those(vm ->
+                        setting(vm, "migration-check")
                                 .filter(level -> !level.equals("0"))
                                 .isPresent());
         if (!ineffective.isEmpty())
@@ -236,19 +237,20 @@ final class VmDiagnostic {
                             command(ineffective, "migration-check", "0")));
     }
 
-    /// The agents ignore the level of a monitor. Only their scripts see it.
+    /// Reports a `migration-check` without `monitor_scripts`. The agents ignore the level of a monitor; only their scripts see
+    /// it.
     private void emptyMigrationChecks(Consumer<Finding> found) {
         if (!pacemaker.recordsMigrationsSeparately()) return;
         Snapshot now = cluster.snapshot();
         List<String> empty =
-                those(machine ->
-                        setting(machine, "migration-check")
+                those(vm ->
+                        setting(vm, "migration-check")
                                         .filter(level -> !level.equals("0"))
                                         .isPresent()
                                 && now.hosts().stream()
                                         .allMatch(host ->
                                                 now.observe()
-                                                        .parameters(machine.id(), host)
+                                                        .parameters(vm.id(), host)
                                                         .getOrDefault("monitor_scripts", "")
                                                         .isBlank()));
         if (!empty.isEmpty())
@@ -261,7 +263,7 @@ final class VmDiagnostic {
     }
 
     private void serviceChecks(Consumer<Finding> found) {
-        List<String> checked = those(machine -> setting(machine, ServiceHealth.CHECK).isPresent());
+        List<String> checked = those(vm -> setting(vm, ServiceHealth.CHECK).isPresent());
         for (String vm : checked)
             ServiceCheck.of(cluster.document(), vm)
                     .flatMap(it -> it.obstacle(cluster.snapshot(), vm))
@@ -284,15 +286,15 @@ final class VmDiagnostic {
     }
 
     private void management(Consumer<Finding> found) {
-        for (PrimitiveDefinition machine : machines)
-            if (!ResourceSettings.isManaged(cluster.document(), machine.id()))
+        for (PrimitiveDefinition vm : machines)
+            if (!ResourceSettings.isManaged(cluster.document(), vm.id()))
                 found.accept(
                         Finding.warning(
                                 "The cluster only observes %s (is-managed=false)."
-                                        .formatted(machine.id()),
+                                        .formatted(vm.id()),
                                 "It is not started again when it fails.",
                                 cluster.checked(
-                                        it -> it.meta(machine.id(), "is-managed", "true"))));
+                                        it -> it.meta(vm.id(), "is-managed", "true"))));
     }
 
     private NextStep command(List<String> resources, String name, String value) {
@@ -306,12 +308,12 @@ final class VmDiagnostic {
                         .formatted(resources.getFirst());
     }
 
-    // ---- The time limit of live migrations.
+    // ---- The timeout of live migrations.
 
-    private void timeLimit(PrimitiveDefinition machine, Consumer<Finding> found) {
-        Duration took = lastMigration(machine.id());
+    private void timeLimit(PrimitiveDefinition vm, Consumer<Finding> found) {
+        Duration took = lastMigration(vm.id());
         Optional<OperationDefinition> operation =
-                machine.operations().stream()
+                vm.operations().stream()
                         .filter(it -> it.attribute("name", "").equals("migrate_to"))
                         .findFirst();
         Duration limit =
@@ -322,20 +324,20 @@ final class VmDiagnostic {
                         .orElse(USUAL_LIMIT);
         if (took.multipliedBy(3).compareTo(limit.multipliedBy(2)) <= 0) return;
         String id =
-                operation.map(it -> it.attribute("id", "")).orElse(machine.id() + "-migrate_to");
+                operation.map(it -> it.attribute("id", "")).orElse(vm.id() + "-migrate_to");
         found.accept(
                 Finding.warning(
                         "The last live migration of %s took %d s, and its timeout is %d s."
-                                .formatted(machine.id(), took.toSeconds(), limit.toSeconds()),
+                                .formatted(vm.id(), took.toSeconds(), limit.toSeconds()),
                         "Pacemaker's own scheduler stops a VM that has not migrated in time. With the policy continuity, Systole extends the timeout itself.",
                         cluster.checked(it ->
                                 it.timeout(
-                                        machine.id(), Task.MIGRATE_TO, id, took.multipliedBy(4)))));
+                                        vm.id(), Task.MIGRATE_TO, id, took.multipliedBy(4)))));
     }
 
-    private Duration lastMigration(String machine) {
+    private Duration lastMigration(String vm) {
         return new OperationHistories(cluster.snapshot().cib().status())
-                .migrations(machine).stream()
+                .migrations(vm).stream()
                         .filter(it -> it.isDeparture() && it.entry().succeeded())
                         .map(it -> it.entry().duration())
                         .max(Duration::compareTo)

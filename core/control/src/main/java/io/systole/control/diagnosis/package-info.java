@@ -1,4 +1,4 @@
-/// What could hurt a cluster one day, and the commands that fix it.
+/// The diagnostics of `systole doctor`: they find the risks in a cluster, and suggest commands that fix them.
 @NullMarked
 package io.systole.control.diagnosis;
 

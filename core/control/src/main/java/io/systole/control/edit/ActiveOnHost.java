@@ -17,8 +17,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The resources that are active on a host, according to the operation histories. Determines whether the host may be
-/// powered off, so a resource in doubt counts as active.
+/// Finds the resources that are active on each host, from the operation histories. This decides whether a host may be powered
+/// off, so a resource in doubt counts as active.
 public final class ActiveOnHost {
     private static final Comparator<HistoryEntry> OLDEST_FIRST =
             Comparator.comparingLong(HistoryEntry::callId)
@@ -29,7 +29,7 @@ public final class ActiveOnHost {
     private final Set<String> busyHosts = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> busyResources = new TreeSet<>();
 
-    /// For several questions about one document.
+    /// Indexes one CIB for repeated queries.
     public ActiveOnHost(Element document, OperationHistories histories) {
 
         for (String host : histories.nodes()) {
@@ -55,7 +55,7 @@ public final class ActiveOnHost {
         active.computeIfAbsent(host, _ -> new TreeSet<>()).add(resource);
     }
 
-    /// The ids by which executors know the resources, including those that are migrating to the host.
+    /// Returns the history ids of the resources on a host, including those that are migrating to it.
     public static SortedSet<String> on(Element document, NodeName host) {
         return in(document).on(host);
     }
@@ -65,7 +65,7 @@ public final class ActiveOnHost {
                 active.getOrDefault(host.value(), new TreeSet<>()));
     }
 
-    /// The hosts on which any part of a resource is active.
+    /// Returns the hosts on which any part of a resource is active.
     public static List<NodeName> hosts(Element document, String resource) {
         List<String> parts = ResourceSettings.primitives(document, resource);
         ActiveOnHost active = in(document);
@@ -76,7 +76,7 @@ public final class ActiveOnHost {
                 .toList();
     }
 
-    /// Whether an operation is pending on any online host.
+    /// Returns whether an operation is pending on any online host.
     public boolean isAnyOperationPending() {
         return !busyHosts.isEmpty();
     }

@@ -13,20 +13,21 @@ import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Reads and changes single values of a CIB.
+/// Reads and changes cluster options, node attributes and host states directly in the element tree of a CIB. A change returns a
+/// new tree.
 public final class CibValues {
     /// The cluster option with the reason for the latest change that concerns no single host or resource.
     public static final String REASON = "systole-reason";
 
     private CibValues() {}
 
-    // ---- The whole document.
+    // ---- The whole CIB.
 
     public static Element withStatus(Element document, Element status) {
         return TreeEdit.without(document, child -> child.is("status")).adding(status);
     }
 
-    /// Whether both documents have the same configuration.
+    /// Returns whether both CIBs have the same configuration. The status is ignored.
     public static boolean isSame(Element one, Element other) {
         return one.child("configuration").isPresent()
                 && other.child("configuration").isPresent()
@@ -34,7 +35,7 @@ public final class CibValues {
                         one.child("configuration").get(), other.child("configuration").get());
     }
 
-    /// The value of a cluster option, as written.
+    /// Returns the value of a cluster option, as written.
     public static Optional<String> option(Element document, String name) {
         return document
                 .child("configuration")
@@ -62,7 +63,7 @@ public final class CibValues {
         return changingSection(document, "constraints", change);
     }
 
-    /// Turns texts into ids that neither the configuration nor an earlier result has.
+    /// Returns a function that turns texts into ids which differ from those in the configuration, and from its earlier results.
     public static UnaryOperator<String> unusedIds(Element document) {
         var taken = new HashSet<String>();
         document.child("configuration").ifPresent(all -> all.visit(it -> taken.add(it.id())));
@@ -75,7 +76,7 @@ public final class CibValues {
 
     // ---- Hosts.
 
-    /// Names and ids of the cluster nodes and remote nodes.
+    /// Returns the ids of the cluster nodes and remote nodes, by name.
     public static SequencedMap<NodeName, String> hosts(Element document) {
         var hosts = clusterNodes(document);
         RemoteNodes.in(document).forEach(it -> hosts.putIfAbsent(it, it.value()));
@@ -86,7 +87,7 @@ public final class CibValues {
         return RemoteNodes.in(document).contains(host);
     }
 
-    /// The same for the hosts that run Corosync, and so have a vote.
+    /// Returns the ids of the hosts that run Corosync, and so have a vote, by name.
     public static SequencedMap<NodeName, String> clusterNodes(Element document) {
         var hosts = new LinkedHashMap<NodeName, String>();
         document.child("configuration")
@@ -101,7 +102,7 @@ public final class CibValues {
         return hosts;
     }
 
-    /// The host whose controller coordinates the cluster (DC), or did when there was one last.
+    /// Returns the DC, or the last one if there is none at present.
     public static Optional<NodeName> coordinator(Element document) {
         String id = document.attribute("dc-uuid", "");
         return clusterNodes(document).entrySet().stream()
@@ -137,14 +138,14 @@ public final class CibValues {
                 .isPresent();
     }
 
-    /// Corosync runs there, with or without Pacemaker.
+    /// Returns whether Corosync runs on the host, with or without Pacemaker.
     public static boolean isMember(Element document, NodeName host) {
         return nodeState(document, host)
                 .filter(state -> isSet(state.attribute("in_ccm", "")))
                 .isPresent();
     }
 
-    /// Pacemaker has been told to end there.
+    /// Returns whether a shutdown of Pacemaker has been requested for the host.
     public static boolean isShuttingDown(Element document, NodeName host) {
         return nodeState(document, host).stream()
                 .flatMap(state -> state.children("transient_attributes"))
@@ -159,7 +160,7 @@ public final class CibValues {
         return clusterNodes(document).keySet().stream().anyMatch(host -> isOnline(document, host));
     }
 
-    /// It is online, and the coordinator counts on it: before, nothing can be brought there.
+    /// Returns whether the host is online and has joined the DC. Until then no resource can be moved there.
     public static boolean hasJoined(Element document, NodeName host) {
         return isOnline(document, host)
                 && nodeState(document, host)
@@ -175,7 +176,7 @@ public final class CibValues {
                 || LenientParser.integer(value).orElse(0) > 0;
     }
 
-    /// Whether the node has left the cluster in an orderly way, or was fenced.
+    /// Returns whether the node has left the cluster in an orderly way, or was fenced.
     public static boolean hasLeft(Element document, NodeName host) {
         if (isOnline(document, host)) return false;
         return isRemote(document, host)
@@ -239,7 +240,7 @@ public final class CibValues {
                                 block -> TreeEdit.withoutPair(block, name)));
     }
 
-    /// Also removes a block that this leaves empty.
+    /// Removes an attribute, and its block if that is then empty.
     public static Element withoutTraceOf(Element document, NodeName host, String name) {
         return changingNode(
                 withoutAttribute(document, host, name),
@@ -264,7 +265,7 @@ public final class CibValues {
                                 change));
     }
 
-    /// The elements in a section of the configuration.
+    /// Returns the elements in a section of the configuration.
     public static Stream<Element> entries(Element document, String section) {
         return document.child("configuration").flatMap(it -> it.child(section)).stream()
                 .flatMap(it -> it.children().stream());

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What differs between two configurations, a line for each setting: `node xen1: standby = on (was off)`.
+/// Lists the differences between the configurations of two CIBs, a line for each setting: `node xen1: standby = on (was off)`.
 public final class ConfigurationDifference {
-    /// @param text as it is shown, without what it belongs to
+    /// @param text the label that is shown, without the element that the setting belongs to
     private record Setting(String text, String name, String value) {}
 
     private final List<String> lines = new ArrayList<>();
@@ -27,7 +27,7 @@ public final class ConfigurationDifference {
         this.disclosure = disclosure;
     }
 
-    /// With secrets masked.
+    /// Returns the differences, with secrets masked.
     public static List<String> between(Element before, Element after) {
         return between(before, after, Disclosure.MASKED);
     }
@@ -37,23 +37,23 @@ public final class ConfigurationDifference {
         var difference = new ConfigurationDifference(Secrets.of(before, after), disclosure);
         var old = things(before);
         var now = things(after);
-        old.forEach((name, thing) -> {
+        old.forEach((name, element) -> {
             if (!now.containsKey(name))
-                difference.lines.add(name + " removed" + difference.summary(thing));
+                difference.lines.add(name + " removed" + difference.summary(element));
         });
-        now.forEach((name, thing) -> difference.compare(name, old.get(name), thing));
+        now.forEach((name, element) -> difference.compare(name, old.get(name), element));
         return List.copyOf(difference.lines);
     }
 
-    /// Nodes, resources, constraints and so on, by what they are called.
+    /// Returns the nodes, resources, constraints and so on, by labels such as `node xen1`.
     private static Map<String, Element> things(Element document) {
         var things = new LinkedHashMap<String, Element>();
         for (Element section :
                 document.child("configuration").map(Element::children).orElse(List.of()))
-            for (Element thing : section.children()) {
-                if (thing.isComment()) continue;
-                String name = thing.attribute("uname", thing.id());
-                things.put(thing.name() + " " + name, thing);
+            for (Element element : section.children()) {
+                if (element.isComment()) continue;
+                String name = element.attribute("uname", element.id());
+                things.put(element.name() + " " + name, element);
             }
         return things;
     }
@@ -66,9 +66,9 @@ public final class ConfigurationDifference {
         return shown(setting.name(), setting.value());
     }
 
-    private String summary(Element thing) {
+    private String summary(Element element) {
         String attributes =
-                thing.attributes().entrySet().stream()
+                element.attributes().entrySet().stream()
                         .filter(attribute -> !isName(attribute.getKey()))
                         .map(attribute ->
                                 attribute.getKey()
@@ -108,13 +108,13 @@ public final class ConfigurationDifference {
         });
     }
 
-    private static Map<String, Setting> settings(Element thing) {
+    private static Map<String, Setting> settings(Element element) {
         var settings = new LinkedHashMap<String, Setting>();
-        collect(thing, "", "", settings);
+        collect(element, "", "", settings);
         return settings;
     }
 
-    /// @param place tells the settings apart
+    /// @param place a key that distinguishes the settings
     /// @param path  what is shown of the place
     private static void collect(
             Element element, String place, String path, Map<String, Setting> settings) {

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What the meta-attributes of a VM say about its definition.
+/// The state of a VM's definition that Systole records in the VM's meta-attributes.
 ///
-/// @param version       the current one; empty if Systole does not manage the definition
-/// @param outdatedHosts those that don't have that version yet
-/// @param outdatedDisks the VM is not started while there is one
+/// @param version       the current version; empty if Systole does not manage the definition
+/// @param outdatedHosts the hosts that don't have that version yet
+/// @param outdatedDisks disks for which the definition names an old image. The VM is not started while there is one
 /// @param pendingEdits  devices in which the guest differs from its definition on purpose, until its next start
 public record DefinitionNotes(
         Optional<DefinitionVersion> version,
@@ -30,7 +30,7 @@ public record DefinitionNotes(
     private static final String PENDING_EDITS = "systole-pending-edits";
 
     /// @param device as `DeviceChange` names it
-    /// @param before the beginning of the digest that the file had. An edit is noted before it is written, and counts only after that
+    /// @param before the beginning of the digest that the file had. An edit is noted first, and counts once it is written
     public record PendingEdit(String device, String before) {
         public static PendingEdit of(String device, String digest) {
             return new PendingEdit(device, digest.substring(0, 8));
@@ -45,7 +45,7 @@ public record DefinitionNotes(
         return ResourceSettings.find(document, vm).map(DefinitionNotes::of).orElse(NONE);
     }
 
-    /// By VM, for those that have any.
+    /// Returns the notes of all VMs that have any, by VM.
     public static Map<String, DefinitionNotes> all(Element document) {
         var all = new LinkedHashMap<String, DefinitionNotes>();
         ResourceSettings.all(document).forEach(it -> all.put(it.id(), of(it)));
@@ -74,7 +74,7 @@ public record DefinitionNotes(
                 .filter(it -> !it.isEmpty());
     }
 
-    /// The same document if it has these notes already.
+    /// Returns the CIB with these notes; the same instance if it has them already.
     public Element in(Element document, String vm) {
         Element changed =
                 set(
@@ -103,7 +103,7 @@ public record DefinitionNotes(
                 : ResourceSettings.with(document, vm, name, value);
     }
 
-    /// With this version, unless a later one is noted.
+    /// Returns the notes with this version, unless a later one is recorded.
     public DefinitionNotes withVersion(DefinitionVersion current, List<NodeName> lacking) {
         if (version.filter(it -> it.number() > current.number()).isPresent()) return this;
         return new DefinitionNotes(Optional.of(current), lacking, outdatedDisks, pendingEdits);

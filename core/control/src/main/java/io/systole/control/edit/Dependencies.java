@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// What the configuration says about the order and the places of resources. Sets, tags and templates are resolved to pairs.
+/// The ordering and colocation constraints of a CIB, with sets, tags and templates resolved to pairs of resources.
 public record Dependencies(List<Ordering> orderings, List<Colocation> colocations) {
     public enum Kind {
         MANDATORY,
@@ -38,7 +38,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
             String firstAction,
             String thenAction) {
 
-        /// The same as an ordering of starts, if it orders starts: symmetrical stops do.
+        /// Returns the equivalent ordering of starts, if there is one. A symmetrical ordering of stops has one.
         public Optional<Ordering> ofStarts() {
             if (has(Set.of("start", "promote"))) return Optional.of(this);
             return isOfStops() && symmetrical
@@ -73,7 +73,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
         }
     }
 
-    /// The sets are the same one for a pair within a set.
+    /// Two related resources with their sets. For a pair within a set, both sets are the same.
     private record Pair(String first, String then, ResourceSet firstSet, ResourceSet thenSet) {
         /// A set may override its constraint for the pairs within it.
         Optional<String> attribute(ConstraintDefinition constraint, String name) {
@@ -108,12 +108,12 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
         return new Dependencies(List.copyOf(orderings), List.copyOf(colocations));
     }
 
-    /// The orderings by which a resource starts after another.
+    /// Returns the orderings by which a resource starts after another.
     public List<Ordering> starts() {
         return orderings.stream().flatMap(it -> it.ofStarts().stream()).toList();
     }
 
-    /// The colocations that keep resources apart.
+    /// Returns the colocations that keep resources apart.
     public List<Colocation> separations() {
         return colocations.stream().filter(it -> it.points().isNegative()).toList();
     }
@@ -142,7 +142,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
                 pair.thenSet().attribute("action", order.attribute("then-action", action)));
     }
 
-    /// The resources that each tag and each template stands for.
+    /// Returns the resources that each tag and each template stands for.
     private static Map<String, List<String>> aliases(Cib cib) {
         var aliases = new HashMap<String, List<String>>();
         cib.configuration().tags().forEach(tag -> aliases.put(tag.id(), tag.references()));
@@ -153,7 +153,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
         return aliases;
     }
 
-    /// A constraint without sets counts as two of them.
+    /// Returns the expanded sets of a constraint. One without sets counts as two sets, one for each side.
     private static List<ResourceSet> sets(
             ConstraintDefinition constraint,
             String first,
@@ -185,7 +185,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
         for (int i = 0; i < sets.size(); i++) {
             ResourceSet set = sets.get(i);
             List<String> members = set.members();
-            // Members that are kept apart are so from all others, not only from their neighbours.
+            // A negative score separates a member from all others, not only from its neighbours.
             boolean isApart =
                     constraint instanceof ColocationDefinition
                             && set.attribute("score", constraint.attribute("score", ""))

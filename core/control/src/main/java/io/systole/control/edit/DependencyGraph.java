@@ -24,9 +24,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// How primitives depend on each other, by constraints and by their places in groups. A bundle counts as one cloned primitive.
+/// A graph of how primitives depend on each other, through constraints and their order in groups. A bundle counts as one cloned
+/// primitive.
 public final class DependencyGraph {
-    /// What a link means for its resource.
+    /// What a link means for the dependent resource ("it").
     public enum Effect {
         STARTS_AFTER,
         STOPS_BEFORE,
@@ -73,7 +74,7 @@ public final class DependencyGraph {
         return dependencies;
     }
 
-    /// What the resource needs and what needs it, also through others, and what it is colocated with or kept from.
+    /// Returns the orderings that lead to or from the resource, also through others, and its own colocations.
     public Dependencies around(String resource) {
         var needed = new HashSet<>(parts(resource));
         needed.addAll(search(resource, Effect.STARTS_AFTER).keySet());
@@ -90,7 +91,7 @@ public final class DependencyGraph {
                         .toList());
     }
 
-    /// Its parts, and all that starts after them.
+    /// Returns the primitives of the resource, and all that start after them.
     private Set<String> needing(String resource) {
         Map<String, List<Link>> next =
                 links.values().stream()
@@ -110,22 +111,22 @@ public final class DependencyGraph {
         return resources.isCloned(resource);
     }
 
-    /// Whether they are the same resource, or one is a part of the other.
+    /// Returns whether they are the same resource, or one is a part of the other.
     public boolean overlap(String one, String other) {
         return !Collections.disjoint(parts(one), parts(other));
     }
 
-    /// Whether `then` can't start without `first`.
+    /// Returns whether `then` can't start without `first`.
     public boolean isBinding(Ordering ordering) {
         return ordering.kind() == Kind.MANDATORY && !loose.contains(ordering.id());
     }
 
-    /// Whether it is about hosts, and not about their racks or sites.
+    /// Returns whether the colocation is about hosts, and not about their racks or sites.
     public boolean isOfHosts(Colocation colocation) {
         return !loose.contains(colocation.id());
     }
 
-    /// The shortest chain of links with this effect that leads from a part of one resource to a part of the other.
+    /// Returns the shortest chain of links with this effect from a part of one resource to a part of the other.
     public Optional<List<Link>> path(String resource, String on, Effect effect) {
         Map<String, Link> reachedBy = search(resource, effect);
         return reachedBy.keySet().stream()
@@ -140,20 +141,20 @@ public final class DependencyGraph {
                 });
     }
 
-    /// The primitives that the cluster starts on a host before a resource: the earlier members of its group, what it is colocated with,
-    /// and the clones that it is ordered after. Also what those need in turn.
+    /// Returns the primitives that the cluster starts on a host before a resource: the earlier members of its group, what it is
+    /// colocated with, the clones that it is ordered after, and what those need in turn.
     public List<String> localNeeds(String resource) {
         return search(resource, Effect.NEEDS_LOCALLY).keySet().stream()
                 .filter(it -> !isBundle(it))
                 .toList();
     }
 
-    /// The primitives without which the resource can't start, the nearest first.
+    /// Returns the primitives without which the resource can't start, the nearest first.
     public Stream<String> needs(String resource) {
         return search(resource, Effect.WAITS).keySet().stream();
     }
 
-    /// What links with this effect lead to, the nearest first, each with the last link of the way.
+    /// Returns the primitives reachable by links with this effect, the nearest first, each with the last link of its path.
     private Map<String, Link> search(String resource, Effect effect) {
         var reachedBy = new LinkedHashMap<String, Link>();
         var seen = new HashSet<>(parts(resource));

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Empties a host and refills it. Everything needed is in the document: the host's attribute `standby`, and
-/// `systole-drain` with the resources that ran there.
+/// Begins and ends the drain of a host, as changes of the CIB. Its state is in node attributes: `standby`, and `systole-drain`
+/// with the resources that ran there.
 public final class Drain {
-    /// `2026-01-05T08:00:00Z ran=web,db`
+    /// Has a value such as `2026-01-05T08:00:00Z ran=web,db`.
     private static final String ATTRIBUTE = "systole-drain";
 
     private static final String REASON = "systole-reason";
@@ -41,13 +41,13 @@ public final class Drain {
                 "on");
     }
 
-    /// The VMs whose migration was cancelled during the drain.
+    /// Returns the VMs whose migration was cancelled during the drain.
     public static List<String> cancelled(Element document, NodeName host) {
         return CancelledMigrations.parse(
                 CibValues.attribute(document, host, CancelledMigrations.ATTRIBUTE).orElse(""));
     }
 
-    /// The VMs stay on the host until the drain is repeated.
+    /// Records cancelled migrations. These VMs stay on the host until the drain is repeated.
     public static Element cancel(Element document, NodeName host, List<String> vms) {
         var all = new LinkedHashSet<>(cancelled(document, host));
         all.addAll(vms);
@@ -68,7 +68,7 @@ public final class Drain {
         return CibValues.withoutAttribute(document, host, REASON);
     }
 
-    /// The reason for the drain, if one was given.
+    /// Returns the reason for the drain, if one was given.
     public static Optional<String> reason(Element document, NodeName host) {
         return CibValues.attribute(document, host, REASON);
     }
@@ -92,7 +92,7 @@ public final class Drain {
         return changed;
     }
 
-    /// Whether the drain has ended, but resources may still be on their way back.
+    /// Returns whether the drain has ended, but resources may still be on their way back.
     public static boolean isReturning(Element document, NodeName host) {
         return !isOn(document, host)
                 && (CibValues.attribute(document, host, ATTRIBUTE).isPresent()
@@ -105,7 +105,7 @@ public final class Drain {
                 host);
     }
 
-    /// When the drain began, if it was noted.
+    /// Returns when the drain began, if that was recorded.
     public static Optional<Instant> since(Element document, NodeName host) {
         return CibValues.attribute(document, host, ATTRIBUTE)
                 .flatMap(note -> {
@@ -117,7 +117,7 @@ public final class Drain {
                 });
     }
 
-    /// The resources that ran there when the drain began.
+    /// Returns the resources that ran on the host when the drain began.
     public static List<String> ran(Element document, NodeName host) {
         List<String> noted = parseRan(CibValues.attribute(document, host, ATTRIBUTE).orElse(""));
         if (noted.isEmpty()) return noted;
@@ -126,7 +126,7 @@ public final class Drain {
         return noted.stream().filter(configured::contains).toList();
     }
 
-    /// The resources as text, for the end of an attribute's value.
+    /// Formats resources as the `ran=` suffix of an attribute's value.
     public static String ranText(List<String> resources) {
         return resources.isEmpty() ? "" : RAN + String.join(",", resources);
     }
@@ -136,8 +136,7 @@ public final class Drain {
         return parts.length < 2 ? List.of() : List.of(parts[1].split(","));
     }
 
-    /// The resources on the host that can be moved on their own: primitives and groups, but no clones and no
-    /// fence devices.
+    /// Returns the resources on the host that can be moved on their own: primitives and groups, but no clones or fence devices.
     public static List<String> movableOn(Element document, NodeName host) {
         return movable(document, ActiveOnHost.on(document, host));
     }

@@ -10,10 +10,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/// The VMs whose definition has been edited since their start. A migration erases the record of a start, so each has a note, which
-/// `PendingChanges` removes when it sees a later start.
+/// Tracks the VMs whose definition has been edited since their start. A migration erases the record of a start, so each gets a
+/// meta-attribute as a note, which `PendingChanges` removes when it sees a later start.
 public final class EditedDefinitions {
-    /// Stays, and puts the edit into the history of the configuration.
+    /// A permanent meta-attribute that makes the edit show in the configuration history.
     private static final String EDITED = "definition-edited";
 
     /// The time of the edit, in seconds since 1970.
@@ -21,7 +21,7 @@ public final class EditedDefinitions {
 
     private EditedDefinitions() {}
 
-    /// For the history alone.
+    /// Records an edit for the configuration history only, without the note that a restart is needed.
     public static Element recorded(Element document, String vm, Instant now) {
         return ResourceSettings.with(
                 document, vm, EDITED, now.truncatedTo(ChronoUnit.SECONDS).toString());
@@ -32,7 +32,7 @@ public final class EditedDefinitions {
                 recorded(document, vm, now), vm, NOTE, Long.toString(now.getEpochSecond()));
     }
 
-    /// The document with the note that the VM has in another one.
+    /// Returns `document` with the note that the VM has in `other`.
     public static Element asIn(Element other, Element document, String vm) {
         Optional<String> note = ResourceSettings.value(other, vm, NOTE);
         if (note.equals(ResourceSettings.value(document, vm, NOTE))) return document;
@@ -40,7 +40,7 @@ public final class EditedDefinitions {
                 .orElseGet(() -> ResourceSettings.without(document, vm, NOTE));
     }
 
-    /// Those that still run with the former definition.
+    /// Returns the VMs that still run with their former definition.
     public static List<String> awaitingRestart(Element document) {
         List<String> edited = withNote(document, false);
         if (edited.isEmpty()) return edited;
@@ -51,7 +51,7 @@ public final class EditedDefinitions {
                 .toList();
     }
 
-    /// For `status`.
+    /// Returns the reminder that `status` shows for VMs that await a restart.
     public static Optional<String> reminder(Element document) {
         List<String> vms = awaitingRestart(document);
         if (vms.isEmpty()) return Optional.empty();
@@ -60,7 +60,7 @@ public final class EditedDefinitions {
                         .formatted(NameList.and(vms), vms.size() == 1 ? vms.getFirst() : "VM"));
     }
 
-    /// The document without a note that is obsolete.
+    /// Returns the CIB with one obsolete note removed, if it has any.
     public static Optional<Element> due(Element document) {
         return withNote(document, true).stream()
                 .findFirst()

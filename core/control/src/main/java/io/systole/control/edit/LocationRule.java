@@ -7,13 +7,13 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/// The rules by which `crm_resource` ties a resource to a host, or keeps it away, until a given time.
+/// Builds and reads location rules with an expiry, in the form that `crm_resource --move` and `--ban` write.
 public final class LocationRule {
     private LocationRule() {}
 
     /// The ids of the rule and of its two parts.
     record Ids(String rule, String host, String end) {
-        /// Those of `crm_resource --move`.
+        /// Returns the ids that `crm_resource --move` uses.
         static Ids ofPreference(String resource) {
             return new Ids(
                     "cli-prefer-rule-" + resource,
@@ -21,7 +21,7 @@ public final class LocationRule {
                     "cli-prefer-lifetime-end-" + resource);
         }
 
-        /// Those of `crm_resource --ban`.
+        /// Returns the ids that `crm_resource --ban` uses.
         static Ids ofBan(String constraint) {
             return new Ids(constraint + "-rule", constraint + "-expr", constraint + "-lifetime");
         }
@@ -45,14 +45,14 @@ public final class LocationRule {
                 .adding(until(ids.end(), end));
     }
 
-    /// A constraint of its own with such a rule.
+    /// Returns a location constraint with such a rule.
     public static Element constraint(
             String id, String resource, String score, NodeName host, Instant end) {
         return Element.of("rsc_location", "id", id, "rsc", resource)
                 .adding(of(Ids.ofBan(id), score, host, end));
     }
 
-    /// A condition that holds until then.
+    /// Returns a date expression that holds until `end`.
     public static Element until(String id, Instant end) {
         return Element.of(
                 "date_expression",
@@ -64,7 +64,7 @@ public final class LocationRule {
                 end.truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
-    /// The host of a constraint with such a rule, or without any.
+    /// Returns the host of a constraint that has such a rule, or no rule.
     static Optional<NodeName> host(Element constraint) {
         return constraint
                 .attribute("node")
@@ -77,7 +77,7 @@ public final class LocationRule {
                 .map(NodeName::new);
     }
 
-    /// When the first condition with an end ceases to hold.
+    /// Returns the end of the first date expression that has one.
     public static Optional<Instant> end(Element ruled) {
         return ruled.everything()
                 .filter(part -> part.is("date_expression"))

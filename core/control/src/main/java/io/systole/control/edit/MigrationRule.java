@@ -5,8 +5,8 @@ import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;
 
-/// An operator's request to move a resource to a host once. Nothing is left of it in the configuration
-/// afterwards.
+/// Adds, reads and removes an operator's request to move a resource to a host once. The request is a [TemporaryRule], so nothing
+/// is left of it in the configuration afterwards.
 public final class MigrationRule {
     private MigrationRule() {}
 
@@ -23,19 +23,19 @@ public final class MigrationRule {
         return Drain.movableOn(document, host).contains(resource);
     }
 
-    /// Whether a request moves the primitive, or its group, to that host.
+    /// Returns whether a request moves the primitive, or its group, to that host.
     public static boolean isRequested(Element document, String primitive, NodeName host) {
         return TemporaryRule.resources(document).stream()
                 .filter(it -> TemporaryRule.target(document, it).equals(Optional.of(host)))
                 .anyMatch(it -> ResourceSettings.primitives(document, it).contains(primitive));
     }
 
-    /// Whether the request is still in the configuration.
+    /// Returns whether the request is still in the configuration.
     public static boolean isUnderWay(Element document, String resource) {
         return TemporaryRule.target(document, resource).isPresent();
     }
 
-    /// The host to which a request moves the resource.
+    /// Returns the host to which a request moves the resource.
     public static Optional<NodeName> target(Element document, String resource) {
         return TemporaryRule.target(document, resource);
     }

@@ -14,16 +14,16 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/// A lasting wish of an operator about the place of a resource.
+/// The location constraint that `systole pin` or `systole avoid` creates.
 ///
-/// It is a constraint as `crm_resource --move` and `--ban` make it, so all tools know it.
+/// It has the form that `crm_resource --move` and `--ban` write, so all tools recognize it.
 ///
-/// @param until when it ends by itself
+/// @param until when it expires
 public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
     public enum Kind {
-        /// It runs there if it can.
+        /// The resource runs on the host if it can.
         PIN,
-        /// It does not run there.
+        /// The resource does not run on the host.
         AVOID
     }
 
@@ -40,7 +40,7 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
         return resource + what + host + until.map(end -> " until " + end).orElse("");
     }
 
-    /// Adds the wish, and removes those that contradict it.
+    /// Adds the pin to the CIB, and removes those that contradict it.
     public Element in(Element document, String resource) {
         Element constraint = constraint(resource);
         return CibValues.changingSection(
@@ -52,8 +52,8 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
                                         other ->
                                                 other.id().equals(constraint.id())
                                                         || read(other, resource)
-                                                                .filter(wish ->
-                                                                        wish.host().equals(host))
+                                                                .filter(pin ->
+                                                                        pin.host().equals(host))
                                                                 .isPresent())
                                 .adding(constraint));
     }
@@ -75,7 +75,7 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
                 .orElseGet(() -> plain.with("node", host.value()).with("score", score));
     }
 
-    /// Removes all wishes for the resource.
+    /// Removes all pins of the resource.
     public static Element removed(Element document, String resource) {
         return CibValues.changingSection(
                 document,
@@ -83,51 +83,51 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
                 list -> TreeEdit.without(list, other -> read(other, resource).isPresent()));
     }
 
-    /// The wishes for a resource that have not ended, a pin first.
+    /// Returns the unexpired pins of a resource, that of kind [Kind#PIN] first.
     public static List<PlacementPin> of(Element document, String resource, Instant now) {
         return TemporaryRule.constraints(document).stream()
                 .flatMap(constraint -> read(constraint, resource).stream())
-                .filter(wish -> wish.until().filter(end -> !now.isBefore(end)).isEmpty())
+                .filter(pin -> pin.until().filter(end -> !now.isBefore(end)).isEmpty())
                 .sorted(Comparator.comparing(PlacementPin::kind))
                 .toList();
     }
 
-    /// The same for all resources that have one.
+    /// Returns the unexpired pins of all resources, by resource.
     public static Map<String, List<PlacementPin>> all(Element document, Instant now) {
-        var wishes = new TreeMap<String, List<PlacementPin>>();
+        var pins = new TreeMap<String, List<PlacementPin>>();
         for (Element constraint : TemporaryRule.constraints(document)) {
             String resource = constraint.attribute("rsc", "");
             if (read(constraint, resource).isPresent())
-                wishes.put(resource, of(document, resource, now));
+                pins.put(resource, of(document, resource, now));
         }
-        return wishes;
+        return pins;
     }
 
-    /// The resources that are pinned to the host.
+    /// Returns the resources that are pinned to the host.
     public static List<String> pinnedTo(Element document, NodeName host, Instant now) {
         return TemporaryRule.constraints(document).stream()
                 .filter(constraint -> constraint.id().startsWith(PIN))
                 .map(constraint -> constraint.attribute("rsc", ""))
                 .filter(resource ->
                         of(document, resource, now).stream()
-                                .anyMatch(wish ->
-                                        wish.kind() == Kind.PIN && wish.host().equals(host)))
+                                .anyMatch(pin ->
+                                        pin.kind() == Kind.PIN && pin.host().equals(host)))
                 .toList();
     }
 
-    /// The wishes without an end, by resource.
+    /// Returns the first pin without an expiry of each resource that has one.
     public static SequencedMap<String, PlacementPin> lasting(Element document) {
         var lasting = new LinkedHashMap<String, PlacementPin>();
         for (Element constraint : TemporaryRule.constraints(document)) {
             String resource = constraint.attribute("rsc", "");
             read(constraint, resource)
-                    .filter(wish -> wish.until().isEmpty())
-                    .ifPresent(wish -> lasting.putIfAbsent(resource, wish));
+                    .filter(pin -> pin.until().isEmpty())
+                    .ifPresent(pin -> lasting.putIfAbsent(resource, pin));
         }
         return lasting;
     }
 
-    /// Whether a constraint of Pacemaker's tools has ended, and is still there.
+    /// Returns the ids of the expired move and ban constraints that are still in the CIB.
     public static List<String> expired(Element document, Instant now) {
         return TemporaryRule.constraints(document).stream()
                 .filter(constraint ->
@@ -141,11 +141,11 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
     static Optional<PlacementPin> read(Element constraint, String resource) {
         boolean isPin = constraint.id().equals(PIN + resource);
         boolean isBan = constraint.id().startsWith(BAN + resource + "-on-");
-        boolean isWish =
+        boolean isPinOrBan =
                 (isPin || isBan)
                         && constraint.attribute("rsc", "").equals(resource)
                         && !TemporaryRule.isOurs(constraint);
-        return isWish
+        return isPinOrBan
                 ? LocationRule.host(constraint)
                         .map(host ->
                                 new PlacementPin(

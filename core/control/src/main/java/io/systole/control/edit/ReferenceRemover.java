@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Takes a primitive out of everything that names it, so that the configuration stays valid.
+/// Removes a primitive from the constraints, groups, sets and tags that refer to it, so that the CIB stays valid.
 public final class ReferenceRemover {
-    /// What is void without a child of this name.
+    /// Maps the name of an element to that of the child without which it must be removed, too.
     private static final Map<String, String> MEMBERS =
             Map.of(
                     "group", "primitive",
@@ -24,7 +24,7 @@ public final class ReferenceRemover {
 
     private ReferenceRemover() {}
 
-    /// Without the primitive.
+    /// Returns the CIB without the primitive and all references to it.
     public static Element removed(Element document, String primitive) {
         return document.changingChild(
                 "configuration",
@@ -35,7 +35,8 @@ public final class ReferenceRemover {
                                         element.is("primitive") && element.id().equals(primitive)));
     }
 
-    /// Nothing depends on the primitive any more: it has left its group, sets and tags. It keeps its own needs, such as its storage.
+    /// Returns a CIB in which nothing depends on the primitive: it has left its group, sets and tags. It keeps its own needs,
+    /// such as its storage.
     public static Element detached(Element document, String primitive) {
         Predicate<Element> isTie =
                 it ->
@@ -66,7 +67,7 @@ public final class ReferenceRemover {
         return element.is("resource_ref") || element.is("obj_ref");
     }
 
-    /// Also without what names a removed element, and so on.
+    /// Removes the matching elements and, repeatedly, those that refer to a removed one.
     private static Element without(Element configuration, Predicate<Element> which) {
         var gone = new HashMap<String, Element>();
         Predicate<Element> isVoid = which.or(it -> names(it).anyMatch(gone::containsKey));

@@ -19,7 +19,7 @@ public final class RequestedStops {
         this.cib = cib;
     }
 
-    /// What has to be started first, by the name that `systole start` takes.
+    /// Returns the stopped resource that must be started first, by the name that `systole start` takes.
     public Optional<String> awaitedBy(String resource) {
         if (graph == null) graph = new DependencyGraph(cib);
         return graph.needs(resource)
@@ -33,7 +33,7 @@ public final class RequestedStops {
                 .filter(it -> TargetRole.isStopped(cib.root(), it));
     }
 
-    /// Why a resource does not run, with the next step.
+    /// Explains why a resource does not run, with the next step.
     public static String explain(Element document, String resource) {
         if (TargetRole.isStopped(document, resource))
             return "%s is stopped on request. To start it: systole start %1$s".formatted(resource);

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /// Removes a resource without stopping it.
 ///
 /// Both schedulers stop a removed resource for as long as a host has its history, even one that was unmanaged, and they probe a
-/// configured one whose history is erased. So `stop-orphan-resources` is switched off in the change that removes it, and restored when
-/// the hosts have forgotten it. Each state in between is safe for any length of time.
+/// configured one whose history is erased. So `stop-orphan-resources` is switched off in the change that removes it, and restored
+/// when its histories are erased. Each state in between is safe for any length of time.
 public final class ResourceRelease {
     /// The cluster option that lists the resources.
     private static final String NOTE = "systole-removing";
@@ -36,14 +36,14 @@ public final class ResourceRelease {
                 CibValues.withOption(changed, NOTE, String.join(" ", all)), option, "false");
     }
 
-    /// Those whose removal is not complete.
+    /// Returns the resources whose removal is not complete.
     public static List<String> resources(Element document) {
         return CibValues.option(document, NOTE).stream()
                 .flatMap(it -> Stream.of(it.split(" ")))
                 .toList();
     }
 
-    /// For `status`.
+    /// Returns the reminder that `status` shows for an incomplete removal.
     public static Optional<String> reminder(Element document) {
         return resources(document).stream()
                 .filter(it -> ResourceSettings.find(document, it).isEmpty())
@@ -53,7 +53,7 @@ public final class ResourceRelease {
                                 .formatted(it));
     }
 
-    /// The online hosts that have a history of a resource that is not configured.
+    /// Returns the online hosts that still have a history of a resource that is not configured.
     public static List<NodeName> remembering(Element document, String resource) {
         if (ResourceSettings.find(document, resource).isPresent()) return List.of();
         return CibValues.hosts(document).keySet().stream()
@@ -67,7 +67,7 @@ public final class ResourceRelease {
                 .toList();
     }
 
-    /// To be used only when no host remembers any of the resources.
+    /// Restores the option. Call this only when no host has a history of any of the resources.
     public static Element end(Element document) {
         String option = option(document);
         Element restored =
@@ -77,7 +77,8 @@ public final class ResourceRelease {
         return withoutOption(withoutOption(restored, NOTE), FORMER);
     }
 
-    /// From Pacemaker 3.0.2 on the older name is deprecated, and the newer takes precedence. One that is set already stays in use.
+    /// Returns the name of the option to use. From Pacemaker 3.0.2 on the older name is deprecated, and the newer takes
+    /// precedence. One that is set already stays in use.
     public static String option(Element document) {
         String newer = "stop-removed-resources";
         String older = "stop-orphan-resources";

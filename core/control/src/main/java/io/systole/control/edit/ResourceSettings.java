@@ -23,7 +23,7 @@ public final class ResourceSettings {
 
     // ---- The reason for the latest request.
 
-    /// The reason that an operator gave for the latest request about the resource.
+    /// Returns the reason that an operator gave for the latest request about the resource.
     public static Optional<String> reason(Element document, String resource) {
         return value(document, resource, REASON);
     }
@@ -50,7 +50,7 @@ public final class ResourceSettings {
 
     // ---- Any setting.
 
-    /// The value in the resource itself. Groups, templates and defaults may have one too.
+    /// Returns a meta-attribute of the resource itself, ignoring groups, templates and defaults.
     public static Optional<String> value(Element document, String resource, String name) {
         return find(document, resource).flatMap(it -> value(it, name));
     }
@@ -123,19 +123,19 @@ public final class ResourceSettings {
 
     // ---- The element of a resource.
 
-    /// The ids of all resources, those in groups and clones included.
+    /// Returns the ids of all resources, including those in groups and clones.
     public static List<String> ids(Element document) {
         return all(document).map(Element::id).toList();
     }
 
-    /// What can be moved on its own: primitives and groups, but not members of groups and fence devices.
+    /// Returns the resources that can be moved on their own: primitives and groups, but not members of groups or fence devices.
     public static Stream<Element> movable(Element document) {
         return CibValues.entries(document, "resources")
                 .filter(it -> it.is("primitive") || it.is("group"))
                 .filter(it -> !it.attribute("class", "").equals("stonith"));
     }
 
-    /// The ids of the primitives that a resource consists of.
+    /// Returns the ids of the primitives that a resource consists of.
     public static List<String> primitives(Element document, String resource) {
         return find(document, resource).stream()
                 .flatMap(Element::everything)
@@ -148,7 +148,7 @@ public final class ResourceSettings {
         return all(document).filter(element -> element.id().equals(resource)).findFirst();
     }
 
-    /// The elements of all resources, those in groups and clones included.
+    /// Returns the elements of all resources, including those in groups and clones.
     public static Stream<Element> all(Element document) {
         return document
                 .child("configuration")

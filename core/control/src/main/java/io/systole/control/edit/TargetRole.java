@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Whether a resource shall run: its setting `target-role`.
+/// Reads and changes the meta-attribute `target-role`, which says whether a resource should run.
 public final class TargetRole {
     private static final String NAME = "target-role";
     public static final String STOPPED = "Stopped";
@@ -24,7 +24,7 @@ public final class TargetRole {
                 : changed;
     }
 
-    /// Whether the configuration keeps the resource stopped.
+    /// Returns whether the configuration keeps the resource stopped.
     public static boolean isStopped(Element document, String resource) {
         return ResourceSettings.find(document, resource).stream()
                 .flatMap(element -> sources(document, element))
@@ -34,7 +34,7 @@ public final class TargetRole {
                 .isPresent();
     }
 
-    /// Where the setting is looked for, in this order.
+    /// Returns the elements that may have the setting, in the order of their precedence.
     private static Stream<Element> sources(Element document, Element resource) {
         Stream<Element> parents =
                 ResourceSettings.all(document)

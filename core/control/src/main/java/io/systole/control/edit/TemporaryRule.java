@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// A location rule that moves a resource to a host once, and expires by itself. It has the ids and the form of
-/// a rule by `crm_resource --move --lifetime`, so all tools know it.
+/// a rule by `crm_resource --move --lifetime`, so all tools recognize it.
 /// Its score distinguishes it from a rule that an administrator made with that tool: that is a [PlacementPin], and stays.
 public final class TemporaryRule {
     private static final Duration LIFETIME = Duration.ofMinutes(30);
@@ -20,11 +20,11 @@ public final class TemporaryRule {
 
     private TemporaryRule() {}
 
-    /// Unless an administrator has tied the resource to a host with that tool.
+    /// Adds the rule, unless the resource is pinned to a host.
     public static Element added(Element document, String resource, NodeName host, Instant now) {
         boolean isPinned =
                 PlacementPin.of(document, resource, now).stream()
-                        .anyMatch(wish -> wish.kind() == PlacementPin.Kind.PIN);
+                        .anyMatch(pin -> pin.kind() == PlacementPin.Kind.PIN);
         if (isPinned) return document;
         Element constraint =
                 Element.of("rsc_location", "id", PREFIX + resource, "rsc", resource)
@@ -49,7 +49,7 @@ public final class TemporaryRule {
                                 list, rule -> rule.id().equals(PREFIX + resource) && isOurs(rule)));
     }
 
-    /// Where the rule moves the resource, if there is one.
+    /// Returns the host to which the rule moves the resource, if there is a rule.
     public static Optional<NodeName> target(Element document, String resource) {
         return constraints(document).stream()
                 .filter(rule -> rule.id().equals(PREFIX + resource) && isOurs(rule))
@@ -57,7 +57,7 @@ public final class TemporaryRule {
                 .flatMap(LocationRule::host);
     }
 
-    /// Whether the rule has no effect any more.
+    /// Returns whether the rule has expired or is absent.
     public static boolean isExpired(Element document, String resource, Instant now) {
         return constraints(document).stream()
                 .filter(rule -> rule.id().equals(PREFIX + resource))
@@ -65,7 +65,7 @@ public final class TemporaryRule {
                 .noneMatch(now::isBefore);
     }
 
-    /// When the rule was made.
+    /// Returns when the rule was added.
     public static Optional<Instant> since(Element document, String resource) {
         return constraints(document).stream()
                 .filter(rule -> rule.id().equals(PREFIX + resource))
@@ -74,7 +74,7 @@ public final class TemporaryRule {
                 .map(end -> end.minus(LIFETIME));
     }
 
-    /// The resources that have such a rule.
+    /// Returns the resources that have such a rule.
     public static List<String> resources(Element document) {
         return constraints(document).stream()
                 .filter(rule -> rule.id().startsWith(PREFIX) && isOurs(rule))

@@ -1,4 +1,4 @@
-/// Reads and changes the CIB without asking the scheduler: settings, drains, location rules and constraints.
+/// Reads and changes the CIB without running the scheduler: settings, drains, location rules and constraints.
 @NullMarked
 package io.systole.control.edit;
 

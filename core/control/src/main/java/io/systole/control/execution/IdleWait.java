@@ -20,22 +20,23 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// The result of waiting for a cluster to come to rest. Waiting changes nothing, so it needs no right to change.
+/// Waits until a cluster is idle, for `systole wait`, and holds the result. Waiting changes nothing, so it needs no write access.
 ///
 /// @param waitingFor what was still under way when the time was up, as a sentence
-/// @param troubles   of a cluster at rest
+/// @param troubles   the problems of the idle cluster
 public record IdleWait(boolean atRest, Optional<String> waitingFor, List<ClusterProblem> troubles) {
-    /// How long the rest must last. An election, a clean-up or a changed node attribute reaches the CIB only after a moment.
+    /// How long the cluster must stay idle. An election, a clean-up or a changed node attribute reaches the CIB only after a
+    /// moment.
     private static final Duration CONFIRMATION = Duration.ofSeconds(3);
 
-    /// @param latest when to give up, unless a rest is being confirmed
-    /// @param isIdle asks the DC. For many seconds after the loss of a host, only the missing answer shows that loss
-    /// @param news   gets what is waited for, if that lasts
+    /// @param deadline when to give up, unless the idle state is being confirmed
+    /// @param isIdle queries the DC. For many seconds after the loss of a host, only the missing answer shows that loss
+    /// @param listener   receives a message about each activity that lasts
     public static IdleWait await(
             OperatedCluster cluster,
-            Instant latest,
+            Instant deadline,
             Predicate<NodeName> isIdle,
-            Consumer<String> news)
+            Consumer<String> listener)
             throws InterruptedException {
         ClusterView view = cluster.view();
         Optional<String> activity = activity(view);
@@ -55,10 +56,10 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
                 awaited = Optional.of("Waiting for the DC, %s, to be idle.".formatted(dc));
                 since = cluster.now();
             }
-            if (awaited.isPresent() && !cluster.now().isBefore(latest))
+            if (awaited.isPresent() && !cluster.now().isBefore(deadline))
                 return new IdleWait(false, awaited, List.of());
             if (lasts && !awaited.equals(reported)) {
-                awaited.ifPresent(news);
+                awaited.ifPresent(listener);
                 reported = awaited;
             }
             cluster.pause();
@@ -72,7 +73,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
         return new IdleWait(true, Optional.empty(), ClusterProblem.of(view, cluster.status(view)));
     }
 
-    /// What the cluster does, or will do by itself.
+    /// Describes what the cluster is doing, or will do by itself. Empty if it is idle.
     private static Optional<String> activity(ClusterView view) {
         if (!CibValues.isAnyHostOnline(view.document()))
             return Optional.of("Waiting: " + HostStateText.NOT_JOINED + ".");
@@ -96,7 +97,8 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
         return states.stream().flatMap(it -> retry(view.snapshot(), it).stream()).findFirst();
     }
 
-    /// Only the DC writes the status. So the CIB shows a lost DC as online until there is a new one, and Corosync knows better.
+    /// Only the DC writes the status. So the CIB shows a lost DC as online until there is a new one, and the votes must be
+    /// checked too.
     private static boolean isElecting(Snapshot cluster) {
         Element document = cluster.document();
         List<NodeName> online =

@@ -28,22 +28,22 @@ public final class MaintenanceRequests {
 
     private final Optional<String> reason;
 
-    /// @param reason of what is requested, noted for each host until its turn is over
+    /// @param reason the operator's reason for the request, recorded for each host until its turn is over
     public MaintenanceRequests(OperatedCluster cluster, Optional<String> reason) {
         this.cluster = cluster;
         this.reason = reason;
     }
 
-    /// Empties these hosts one after the other, and refills each after the work on it. All interruptions are accepted.
+    /// Starts a run that drains these hosts in turn, and refills each after the work on it. All interruptions are accepted.
     public Optional<String> run(List<NodeName> hosts, boolean isForced) {
         return run(hosts, document -> isForced ? RunOptions.forced(document) : document);
     }
 
-    /// The same, but the run pauses before an interruption that is not in this plan.
-    public Optional<String> run(RunPlan accepted, RunOptions terms) {
+    /// Starts a run that pauses before any interruption that is not in the accepted plan.
+    public Optional<String> run(RunPlan accepted, RunOptions options) {
         return run(
                 accepted.turns().stream().map(RunPlan.Turn::host).toList(),
-                document -> noted(document, accepted, terms));
+                document -> noted(document, accepted, options));
     }
 
     private Optional<String> run(List<NodeName> hosts, UnaryOperator<Element> note) {
@@ -52,14 +52,14 @@ public final class MaintenanceRequests {
                         change(it -> because(note.apply(MaintenanceRun.begin(it, hosts)), hosts)));
     }
 
-    /// Why no run can begin.
+    /// Returns why no run can begin, if so.
     public Optional<String> objection() {
         return MaintenanceRun.current(cluster.document())
                 .map(_ -> "Another maintenance run is under way.");
     }
 
-    private Element noted(Element run, RunPlan accepted, RunOptions terms) {
-        return terms.in(accepted.acceptedIn(run), cluster.cluster().reports().prechecks());
+    private Element noted(Element run, RunPlan accepted, RunOptions options) {
+        return options.in(accepted.acceptedIn(run), cluster.cluster().reports().prechecks());
     }
 
     private Element because(Element document, List<NodeName> hosts) {
@@ -69,7 +69,7 @@ public final class MaintenanceRequests {
         return changed;
     }
 
-    /// What an operator may do to a run that is open.
+    /// What an operator may do to a run in progress.
     public enum Action {
         PAUSE,
         /// Leaves out the current host.
@@ -92,7 +92,7 @@ public final class MaintenanceRequests {
         return changeRun(document -> action.in(cluster.snapshot().with(document)));
     }
 
-    /// What the action would do, without the hosts that follow.
+    /// Returns what the action would do, ignoring the later hosts of the run.
     public ChangePlan plan(Action action) {
         Snapshot now = cluster.snapshot();
         Element changed = action.in(now);
@@ -100,14 +100,14 @@ public final class MaintenanceRequests {
         return new ChangePlan(now, changed, schedule, schedule.impact());
     }
 
-    /// Refused if the run waits for consent.
+    /// Resumes the run. This is refused if it waits for consent.
     public Optional<String> resume() {
         return MaintenanceText.unaccepted(cluster.document())
                 .or(() -> changeRun(MaintenanceRun::resumed));
     }
 
-    public Optional<String> resume(RunPlan accepted, RunOptions terms) {
-        return changeRun(document -> noted(MaintenanceRun.resumed(document), accepted, terms));
+    public Optional<String> resume(RunPlan accepted, RunOptions options) {
+        return changeRun(document -> noted(MaintenanceRun.resumed(document), accepted, options));
     }
 
     private Optional<String> changeRun(UnaryOperator<Element> request) {
@@ -120,7 +120,7 @@ public final class MaintenanceRequests {
         return cluster.change(request).refusal().map(reason -> "Refused: " + reason + ".");
     }
 
-    /// The progress of the run, a line for each host.
+    /// Returns the progress of the run, a line for each host.
     public List<String> status() {
         Snapshot now = cluster.snapshot();
         var run = MaintenanceRun.of(now.document());

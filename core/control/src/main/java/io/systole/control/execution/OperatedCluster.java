@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// A cluster with its events and the decisions of the scheduler.
+/// Wraps a [Cluster] for commands and API requests: collects its events, caches the scheduler's view, and submits changes.
 ///
-/// The cluster may report changes from any thread. Everything else is for one thread.
+/// The cluster may report changes from any thread. Everything else must be called from one thread.
 public final class OperatedCluster {
     /// Something that has happened, as a sentence.
     public record Event(Instant at, String sentence, Optional<ClusterEvent> source) {}
@@ -39,12 +39,12 @@ public final class OperatedCluster {
     private Optional<ClusterView> view = Optional.empty();
     private Optional<ClusterStatus> knownStatus = Optional.empty();
 
-    /// @param policy takes the policy that the document names, and returns the one to use
+    /// @param policy takes the policy that the CIB names, and returns the one to use
     public OperatedCluster(
             Cluster cluster, ClusterTime time, Function<Optional<Policy>, Policy> policy) {
         this(cluster, time, policy, Optional.empty());
-        var messages = new ClusterEvents(cluster.document(), time.instant());
-        cluster.watch(document -> changed(messages, document));
+        var eventFinder = new ClusterEvents(cluster.document(), time.instant());
+        cluster.watch(document -> changed(eventFinder, document));
     }
 
     private OperatedCluster(
@@ -58,7 +58,7 @@ public final class OperatedCluster {
         this.user = user;
     }
 
-    /// For a single request of a user: without events.
+    /// Returns an instance for a single request of a user. It collects no events from the cluster.
     public static OperatedCluster briefly(
             Cluster cluster,
             ClusterTime time,
@@ -69,8 +69,8 @@ public final class OperatedCluster {
 
     // ---- Events.
 
-    private synchronized void changed(ClusterEvents messages, Element document) {
-        for (ClusterEvent event : messages.after(document, time.instant()))
+    private synchronized void changed(ClusterEvents eventFinder, Element document) {
+        for (ClusterEvent event : eventFinder.after(document, time.instant()))
             events.add(new Event(time.instant(), event.message(), Optional.of(event)));
     }
 
@@ -78,7 +78,7 @@ public final class OperatedCluster {
         events.add(new Event(time.instant(), sentence, Optional.empty()));
     }
 
-    /// All events after the first `known` ones.
+    /// Returns all events after the first `known` ones.
     public synchronized List<Event> eventsAfter(int known) {
         return List.copyOf(events.subList(known, events.size()));
     }
@@ -94,7 +94,7 @@ public final class OperatedCluster {
         time.pause();
     }
 
-    /// For what is no change of the document, such as fencing.
+    /// Returns the underlying cluster, for operations that don't change the CIB, such as fencing.
     public Cluster cluster() {
         return cluster;
     }
@@ -103,7 +103,7 @@ public final class OperatedCluster {
         return cluster.document();
     }
 
-    /// The cluster as it is now.
+    /// Returns the current state of the cluster.
     public Snapshot snapshot() {
         return new Snapshot(cluster.document(), now(), policy, cluster.reports());
     }
@@ -112,7 +112,7 @@ public final class OperatedCluster {
         return status(view());
     }
 
-    /// At the moment of this view, however the cluster has changed since.
+    /// Returns the status at the time of this view, even if the cluster has changed since.
     public ClusterStatus status(ClusterView present) {
         return ClusterStatus.of(
                         snapshot().with(present.document()),
@@ -123,14 +123,14 @@ public final class OperatedCluster {
                 .with(cluster.leftoverDomains());
     }
 
-    /// Offers a view and its status that are computed already. They are used for as long as the view holds.
+    /// Seeds the cache with a view and its status. They are used for as long as the view is current.
     public OperatedCluster knowing(ClusterView knownView, ClusterStatus status) {
         view = Optional.of(knownView);
         knownStatus = Optional.of(status);
         return this;
     }
 
-    /// Computed again only if the cluster has changed or the next decision is due.
+    /// Returns the current view. It is computed again only if the cluster has changed or the next decision is due.
     public ClusterView view() {
         Snapshot present = snapshot();
         boolean isPresent =
@@ -162,7 +162,7 @@ public final class OperatedCluster {
                 .orElseGet(() -> cluster.change(basis, changed));
     }
 
-    /// Ends the report of a failed check. To be called after a clean-up, because a history would bring the note back.
+    /// Removes the notes of a resource's failed checks. Call this after a clean-up, because a history would bring them back.
     public ClusterReply dismissFailedChecks(String resource) {
         for (int attempt = 1; ; attempt++) {
             Element basis = document();

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Waits until a goal is reached. Meanwhile it reports events, and makes the changes that are due after a request.
+/// Waits until a request has reached its goal. Meanwhile it reports events, and makes the follow-up changes that are due.
 public final class ProgressWatcher {
-    /// After so long without news it reports what is waited for.
+    /// After this long without an event, it reports what it is waiting for.
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
 
     private final OperatedCluster cluster;
@@ -34,7 +34,7 @@ public final class ProgressWatcher {
     private String awaited = "";
     private List<LeftoverDomain> troubles = List.of();
 
-    /// @param news gets the events from now on, as far as they are in [#scope]
+    /// @param news receives the events from now on, as far as they are in [#scope]
     public ProgressWatcher(OperatedCluster cluster, Consumer<Event> news) {
         this.cluster = cluster;
         this.news = news;
@@ -46,9 +46,10 @@ public final class ProgressWatcher {
         return scope;
     }
 
-    /// @param latest when to give up
-    /// @return under way only if the time was up
-    public Progress until(Function<ClusterView, Progress> goal, Instant latest)
+    /// Polls the cluster until the goal is reached or can't be, or the deadline has passed.
+    ///
+    /// @return [Progress.UnderWay] only if the time was up
+    public Progress until(Function<ClusterView, Progress> goal, Instant deadline)
             throws InterruptedException {
         String lastNote = "";
         String reportedNote = "";
@@ -71,14 +72,14 @@ public final class ProgressWatcher {
             reportNews();
             boolean isOver = !isChanged && !(progress instanceof Progress.UnderWay);
             if (isOver) return progress;
-            if (cluster.now().isAfter(latest)) return new Progress.UnderWay(lastNote);
+            if (cluster.now().isAfter(deadline)) return new Progress.UnderWay(lastNote);
             if (lastNote.isEmpty()) breakSilence();
             cluster.pause();
         }
     }
 
-    /// The same, and until the VMs that have moved are checked. A Xen guest is checked only by its first monitor.
-    public Progress untilChecked(Function<ClusterView, Progress> goal, Instant latest)
+    /// Like [#until], but also waits for the checks of the VMs that have moved. A Xen guest is checked only by its first monitor.
+    public Progress untilChecked(Function<ClusterView, Progress> goal, Instant deadline)
             throws InterruptedException {
         return until(
                 view -> {
@@ -90,12 +91,12 @@ public final class ProgressWatcher {
                             ? new Progress.UnderWay("")
                             : progress;
                 },
-                latest);
+                deadline);
     }
 
-    /// A sentence for each VM whose check has failed meanwhile, unless it has passed since without a restart.
+    /// Returns a sentence for each VM whose check has failed meanwhile, unless it has passed since without a restart.
     ///
-    /// @param withEarlier also for the VMs of the request that were unhealthy before
+    /// @param withEarlier whether to include the VMs of the request that were unhealthy before
     public List<String> failedChecks(boolean withEarlier) {
         var sentences = new LinkedHashMap<String, String>();
         for (FailedCheck it : failedChecks.values())

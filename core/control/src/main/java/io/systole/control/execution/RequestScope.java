@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The resources whose events a command reports: those that it names or affects, and those that come to or leave its hosts.
-/// Until it is given any, all.
+/// Filters the events that a command reports, by resource: those that it names or affects, and those that come to or leave its
+/// hosts. An empty scope lets all events pass.
 public final class RequestScope {
     private record Change(String resource, ResourceChange.Verb verb, Optional<NodeName> to) {}
 
@@ -39,10 +39,10 @@ public final class RequestScope {
         }
     }
 
-    /// With what has left them in a drain that is under way.
-    private void add(List<NodeName> more, Element document) {
-        add(more);
-        for (NodeName host : more)
+    /// Adds hosts, and the resources that have left them in a drain that is under way.
+    private void add(List<NodeName> newHosts, Element document) {
+        add(newHosts);
+        for (NodeName host : newHosts)
             Drain.ran(document, host)
                     .forEach(it -> resources.addAll(NameLookup.parts(document, it)));
     }
@@ -51,11 +51,11 @@ public final class RequestScope {
         return Collections.unmodifiableSet(resources);
     }
 
-    public void add(List<NodeName> more) {
-        hosts.addAll(more);
+    public void add(List<NodeName> newHosts) {
+        hosts.addAll(newHosts);
     }
 
-    /// What the plan changes, except what happens without it, too.
+    /// Adds the resources that the plan changes, except for changes that would happen anyway.
     public void add(ChangePlan plan) {
         var anyway = new HashSet<>(changes(plan.before().schedule()));
         for (Change change : changes(plan.schedule()))
@@ -69,7 +69,7 @@ public final class RequestScope {
                 .toList();
     }
 
-    /// To be given the events in their order. Those of hosts concern every command.
+    /// Returns whether to report the event. Events must be passed in their order. Those of hosts concern every command.
     boolean follow(ClusterEvent event) {
         if (!(event instanceof ClusterEvent.OfResource it)) return true;
         if (resources.isEmpty() && hosts.isEmpty()) return true;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Makes a request: plans it, gets the operator's consent, and changes the cluster. It does not wait for the effects.
+/// Submits an operator's request: plans it, gets consent for its outages, and changes the CIB. It does not wait for the effects.
 public final class RequestSubmission {
     /// How often to plan again if the configuration has changed.
     static final int ATTEMPTS = 5;
@@ -20,9 +20,9 @@ public final class RequestSubmission {
     /// @param refusal why the request can't have its effect
     public record Checked(Request request, ChangePlan plan, Optional<String> refusal) {}
 
-    /// The command line, or a call of the API.
+    /// The submitter of a request: the command line, or a call of the API.
     public interface Requester {
-        /// Has the plan computed, which may take seconds.
+        /// Runs the planning, which may take seconds.
         Checked plan(Supplier<Checked> planning) throws InterruptedException;
 
         /// Throws unless the operator accepts these interruptions and the overridden pins.
@@ -30,11 +30,11 @@ public final class RequestSubmission {
         /// @return whether the operator was asked. The cluster may have changed meanwhile.
         boolean getConsent(ChangePlan plan, List<String> interrupted) throws InterruptedException;
 
-        /// Whether the operator overrides the pre-flight checks.
+        /// Returns whether the operator overrides the migration prechecks.
         boolean isForced();
     }
 
-    /// Why nothing was changed.
+    /// The reason why a request has changed nothing.
     public record Rejection(Kind kind, String sentence) {
         public enum Kind {
             HOPELESS,

@@ -1,6 +1,6 @@
 /// Carries out requests in a cluster: submits them, follows their progress, and waits until the cluster is idle.
 ///
-/// The same for a live cluster, a simulated one, the command line and the API.
+/// The same code serves the command line and the API, on live and simulated clusters.
 @NullMarked
 package io.systole.control.execution;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// How a host's copy of a managed definition compares with the current version.
+/// The result of comparing a host's copy of a managed VM definition with the current version in the CIB.
 ///
 /// @param isShared the file is on shared storage; not looked up for a current copy
 /// @param version  of the copy, if Systole has written it
@@ -16,11 +16,11 @@ public record CopyReport(
         String vm, State state, boolean isShared, Optional<DefinitionVersion> version) {
     public enum State {
         CURRENT,
-        /// It has the current content, but not its number.
+        /// The copy has the current content, but not its version number.
         UNNUMBERED,
         MISSING,
         OLDER,
-        /// The CIB has missed it: its writer has ended early, or an earlier configuration was restored.
+        /// The CIB lacks this version: its writer has ended early, or an earlier configuration was restored.
         NEWER,
         EDITED;
 
@@ -34,12 +34,12 @@ public record CopyReport(
         }
     }
 
-    /// Whether another host may have a better copy. It may also know that an edited one is an old version.
+    /// Returns whether another host may have a better copy. That host may also recognize an edited copy as an old version.
     public boolean needsFetch() {
         return state != State.CURRENT && state != State.NEWER && !isShared;
     }
 
-    /// The notes that this report calls for.
+    /// Returns the VM's notes, updated by this report.
     ///
     /// @param others all hosts but the reporting one
     public DefinitionNotes appliedTo(DefinitionNotes notes, NodeName host, List<NodeName> others) {
@@ -53,7 +53,7 @@ public record CopyReport(
         };
     }
 
-    /// As the root helper prints it.
+    /// Returns the line that the root helper prints.
     public String format() {
         return "%s %s %s %s"
                 .formatted(vm, state, isShared, version.map(DefinitionVersion::format).orElse("-"));

@@ -18,15 +18,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Turns the checks of one host's files into the VMs that it can't run, and into the names of their domains. A defect counts when two
-/// checks in a row have found it, and ends with the first that doesn't.
+/// Derives from the prechecks which VMs one host can't run, and the names of their domains. A defect counts when two prechecks in
+/// a row have found it, and ends with the first that doesn't.
 public final class DefectFinder {
 
-    /// @param home       where it runs, if that is certain
-    /// @param isOnItsWay it is migrating, or in doubt
+    /// @param home       where the VM runs, if that is certain
+    /// @param isOnItsWay whether it is migrating, in doubt, or failed
     public record Vm(Guest guest, Optional<NodeName> home, boolean isOnItsWay) {
 
-        /// All VMs of libvirt and Xen, whether they run or not.
+        /// Returns all libvirt and Xen VMs, whether they run or not.
         public static List<Vm> all(Snapshot cluster, NodeName host) {
             var states = new HashMap<String, PrimitiveState>();
             cluster.observe().primitives().forEach(it -> states.put(it.id(), it));
@@ -59,18 +59,20 @@ public final class DefectFinder {
         return defects;
     }
 
-    /// By VM.
+    /// Returns the domain name of each VM.
     public Map<Guest, GuestName> names() {
         return names;
     }
 
-    /// Whether something has been seen that is not reported yet.
+    /// Returns whether a defect has been seen once, and is not reported yet.
     public boolean awaitsConfirmation() {
         return defects.size() < seen.size();
     }
 
-    /// @param results the latest of each host
-    /// @param domains those that exist here
+    /// Updates the defects and names from a new round of prechecks.
+    ///
+    /// @param results the latest results of each host
+    /// @param domains the names of the domains on this host
     public void look(
             List<Vm> vms, Map<NodeName, List<PrecheckResult>> results, Set<String> domains) {
         var byHost = new LinkedHashMap<NodeName, Map<String, List<PrecheckResult>>>();
@@ -104,7 +106,8 @@ public final class DefectFinder {
         seen = new HashSet<>(found);
     }
 
-    /// A guest keeps its name whatever becomes of the files. Otherwise the host on which it runs knows best.
+    /// Returns the domain name of a VM. An existing guest keeps its name even if the files change. Otherwise the definition on
+    /// the VM's own host takes precedence.
     private String domain(Vm vm, Map<NodeName, List<PrecheckResult>> results, Set<String> domains) {
         Guest guest = vm.guest();
         Optional<String> known = Optional.ofNullable(names.get(guest)).map(GuestName::domain);
@@ -122,7 +125,7 @@ public final class DefectFinder {
                 .orElseGet(() -> withoutDefinition(guest).orElseGet(() -> guess(guest)));
     }
 
-    /// Without a result of the check it is as hidden as before.
+    /// Returns whether the agent would miss the domain. Without a precheck result, the previous value stays.
     private boolean isHidden(Guest guest, String domain, List<PrecheckResult> own) {
         boolean isMissing =
                 own.stream()
@@ -138,7 +141,7 @@ public final class DefectFinder {
                                 .isPresent());
     }
 
-    /// The domain that the agent looks for on a host that has the definition.
+    /// Returns the domain that the agent looks for on a host that has the definition.
     private static Optional<String> definedName(Guest guest, List<PrecheckResult> results) {
         for (PrecheckResult result : results)
             if (result instanceof PrecheckResult.Defined(_, _, var domain))
@@ -148,7 +151,7 @@ public final class DefectFinder {
         return Optional.empty();
     }
 
-    /// Only the agent for Xen can do without.
+    /// Returns the domain that the agent looks for without a definition. Only the Xen agent can do that.
     private static Optional<String> withoutDefinition(Guest guest) {
         return guest.isXen()
                 ? nameParameter(guest).or(() -> Optional.of(guest.resource()))
@@ -160,7 +163,7 @@ public final class DefectFinder {
                 .filter(it -> guest.isXen() && !it.isEmpty());
     }
 
-    /// libvirt names its own files after their domains.
+    /// Guesses the domain from the file name, because libvirt names its own files after their domains.
     private static String guess(Guest guest) {
         return guest.definition().orElse("").replaceAll(".*/|\\.xml$", "");
     }

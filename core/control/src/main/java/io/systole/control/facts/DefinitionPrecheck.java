@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Checks whether a host has what one definition needs. It is made once for each text, and run as often as needed.
+/// Checks whether a host has the files and bridges that a VM's definition needs. It parses the text once, and can be run
+/// repeatedly.
 public final class DefinitionPrecheck {
     private final ParseResult parsed;
     private final String checksum;
@@ -27,17 +28,17 @@ public final class DefinitionPrecheck {
         this.domain = Definition.domainName(text);
     }
 
-    /// Empty if it is invalid.
+    /// Returns the parsed definition, or nothing if it is invalid.
     public Optional<Definition> definition() {
         return parsed instanceof Definition it ? Optional.of(it) : Optional.empty();
     }
 
-    /// As the agent reads it; empty if there is none.
+    /// Returns the domain name as the agent reads it; empty if there is none.
     public String domain() {
         return domain;
     }
 
-    /// The result for a host without the file.
+    /// Returns the result for a host that lacks the definition file.
     public static PrecheckResult missing(Guest vm) {
         return new PrecheckResult.Lacks(
                 vm.resource(), Kind.DEFINITION_MISSING, vm.definition().orElse(""));

@@ -3,11 +3,12 @@ package io.systole.control.facts;
 import io.systole.control.definition.DeviceChange;
 import java.util.List;
 
-/// How a guest that runs on a host differs from that host's copy of its definition.
+/// The differences between a running guest and its host's copy of the definition. The root helper finds them, and [GuestTracker]
+/// judges them.
 ///
-/// @param digest   of that copy
-/// @param isByHand Systole has not written it
-/// @param images   those that it names, in each of the words of an `OutdatedDisk`
+/// @param digest   the digest of that copy
+/// @param isByHand whether somebody other than Systole has written the copy
+/// @param images   the disk images that the copy names, in every form that an `OutdatedDisk` may use
 public record GuestReport(
         String vm,
         String digest,

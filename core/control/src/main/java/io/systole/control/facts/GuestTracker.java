@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Decides what the differences between a host's guests and their definitions mean. The guest is right, except where somebody has
-/// edited the definition for the next start.
+/// Classifies the differences between a host's guests and their definitions: outdated disks, pending edits, or findings for the
+/// operator. The guest counts as right, unless somebody has edited the definition for the next start.
 public final class GuestTracker {
     /// @param notes   what the CIB should say
     /// @param isEdited the file has just been edited by hand
@@ -24,7 +24,7 @@ public final class GuestTracker {
 
     private Map<String, GuestReport> earlier = Map.of();
 
-    /// To be called when the verdicts about these reports are in the CIB.
+    /// Stores the reports for the next comparison. Call this once their verdicts are in the CIB.
     public void remember(List<GuestReport> reports) {
         earlier = reports.stream().collect(Collectors.toMap(GuestReport::vm, it -> it));
     }
@@ -79,7 +79,7 @@ public final class GuestTracker {
                                                                     DeviceChange.keyOfDisk(
                                                                             disk.target()))
                                                     && it.isWritten(report.digest())))
-                    // The guest has returned to it, as after a commit.
+                    // The guest has returned to the old image, as after a block commit.
                     .filter(disk ->
                             notes.version().isPresent()
                                     || !report.images().contains(disk.defined()))
@@ -97,8 +97,8 @@ public final class GuestTracker {
                 .orElseGet(areCopiesEqual::getAsBoolean);
     }
 
-    /// Differences that have appeared together with a new file. A guest that has changed in the same second would be mistaken for an
-    /// edit, except after a snapshot.
+    /// Returns the differences that have appeared together with a new file. A guest that has changed in the same second would be
+    /// mistaken for an edit, except after a snapshot.
     private List<PendingEdit> editsByHand(GuestReport report) {
         GuestReport before = earlier.get(report.vm());
         if (before == null || before.digest().equals(report.digest()) || !report.isByHand())

@@ -1,11 +1,11 @@
 package io.systole.control.facts;
 
-/// The files and bridges of one host, as root sees them.
+/// Tests whether files and network bridges exist on one host, as root sees them. [DefinitionPrecheck] uses it.
 public interface HostFiles {
     enum Bridge {
         READY,
         MISSING,
-        /// Also one whose only ports are those of guests.
+        /// Includes a bridge whose only ports are those of guests.
         DOWN,
         UNKNOWN
     }

@@ -5,11 +5,11 @@ import io.systole.cib.status.HostFact;
 import io.systole.control.edit.CibValues;
 import io.systole.model.NodeName;
 
-/// The attribute with a host's facts, as the CIB has it.
+/// Reads the transient node attribute in which a host publishes its [HostFact]s.
 public final class PublishedFacts {
     private PublishedFacts() {}
 
-    /// Empty if there is none.
+    /// Returns the attribute's value; empty if there is none.
     public static String of(Element document, NodeName host) {
         return CibValues.nodeState(document, host).stream()
                 .flatMap(state -> state.children("transient_attributes"))

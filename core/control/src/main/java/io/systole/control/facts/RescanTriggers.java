@@ -10,29 +10,29 @@ import io.systole.model.NodeName;
 import java.util.HashSet;
 import java.util.Set;
 
-/// What makes a host look at its guests at once: an election, a host that comes or goes, a failed operation, a migration to it, and
-/// another host's report of a guest.
+/// Finds the events in a CIB that make a host scan its guests at once: a DC election, a host that joins or leaves, a failed
+/// operation, a migration to the host, and a report of a stray guest.
 public final class RescanTriggers {
     private RescanTriggers() {}
 
-    /// Each has a text of its own, which stays the same from document to document.
+    /// Returns a unique text for each trigger, which stays the same from one CIB to the next.
     public static Set<String> in(Element document, NodeName host) {
-        var incidents = new HashSet<String>();
-        incidents.add("DC " + CibValues.coordinator(document));
+        var triggers = new HashSet<String>();
+        triggers.add("DC " + CibValues.coordinator(document));
         for (NodeName node : CibValues.clusterNodes(document).keySet()) {
-            incidents.add(node + " " + CibValues.isOnline(document, node));
+            triggers.add(node + " " + CibValues.isOnline(document, node));
             for (HostFact fact : HostFact.parse(PublishedFacts.of(document, node)))
                 if (fact instanceof HostFact.Running)
-                    incidents.add(node + " runs " + fact.resource());
+                    triggers.add(node + " runs " + fact.resource());
         }
         var histories = OperationHistories.of(document);
         for (String node : histories.nodes())
             for (var entries : histories.on(node).values())
                 for (HistoryEntry entry : entries)
                     if (entry.isLastFailure())
-                        incidents.add(entry.attribute("transition-magic", entry.id()));
+                        triggers.add(entry.attribute("transition-magic", entry.id()));
         for (RecordedMigration it : histories.migrations())
-            if (it.isPending() && it.goesTo(host.value())) incidents.add(it.transitionKey());
-        return incidents;
+            if (it.isPending() && it.goesTo(host.value())) triggers.add(it.transitionKey());
+        return triggers;
     }
 }

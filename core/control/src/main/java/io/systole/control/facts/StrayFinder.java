@@ -20,25 +20,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Compares the domains of one host with the CIB. A running guest is reported if two looks in a row find that
+/// Finds stray guests by comparing the domains of one host with the CIB. A running guest is reported if two scans in a row find
+/// that
 ///
 /// - its agent here can't see it,
 /// - the histories don't have it here, and no migration explains that, or
 /// - another host reports it, too.
 public final class StrayFinder {
-    /// Well within [HostFact.Running#LIFETIME]. Each renewal ends the running transition.
+    /// How often a report is renewed: well within [HostFact.Running#LIFETIME]. Each renewal ends the running transition.
     private static final Duration RENEWAL = Duration.ofMinutes(1);
 
-    /// The result of an operation may be on its way to the CIB.
+    /// The grace period for the result of an operation, which may be on its way to the CIB.
     private static final Duration FOR_A_RESULT = Duration.ofSeconds(2);
 
-    /// Without any history here, as after a clean-up, a probe is about to find it.
+    /// The grace period for a VM without a history here, as after a clean-up. A probe is about to find it.
     private static final Duration FOR_A_PROBE = Duration.ofSeconds(20);
 
-    /// Of a domain that exists.
+    /// The state of an existing domain.
     public enum State {
         RUNNING,
-        /// Also the incomplete copy of a migration.
+        /// Includes the incomplete copy of a migration.
         PAUSED
     }
 
@@ -55,12 +56,12 @@ public final class StrayFinder {
         return List.copyOf(reports.values());
     }
 
-    /// Whether something has been seen that is not reported yet.
+    /// Returns whether a suspect guest has been seen that is not reported yet.
     public boolean awaitsConfirmation() {
         return !reports.keySet().containsAll(firstSeen.keySet());
     }
 
-    /// Continues the reports of an earlier run, so that a restart leaves no gap. The next look verifies them.
+    /// Adopts the reports from before a restart of the daemon, so that there is no gap. The next scan verifies them.
     public void takeOver(Element document) {
         var earlier = new LinkedHashMap<String, HostFact.Running>();
         for (HostFact fact : HostFact.parse(PublishedFacts.of(document, host)))
@@ -68,13 +69,15 @@ public final class StrayFinder {
         reports = earlier;
     }
 
-    /// Nothing is known of the domains any more.
+    /// Discards all knowledge of the domains.
     public void forget() {
         firstSeen = Map.of();
         formerDomains = Set.of();
         reports = Map.of();
     }
 
+    /// Updates the reports from one scan of the hypervisor.
+    ///
     /// @param names   by VM
     /// @param domains by name
     public void look(Snapshot cluster, Map<String, GuestName> names, Map<String, State> domains) {
@@ -82,16 +85,16 @@ public final class StrayFinder {
             forget();
             return;
         }
-        var look = new Look(cluster);
+        var scan = new Look(cluster);
         var seen = new HashMap<String, Instant>();
         var confirmed = new LinkedHashMap<String, HostFact.Running>();
         names.forEach((vm, name) -> {
             State state = domains.get(name.domain());
-            if (state == null || !look.isSuspect(vm, name)) return;
+            if (state == null || !scan.isSuspect(vm, name)) return;
             // A hidden guest that is arriving is watched closely.
             if (state == State.RUNNING || name.isHidden() || reports.containsKey(vm))
                 seen.put(vm, firstSeen.getOrDefault(vm, cluster.now()));
-            if (reports.containsKey(vm) || (state == State.RUNNING && look.isConfirmed(vm, name)))
+            if (reports.containsKey(vm) || (state == State.RUNNING && scan.isConfirmed(vm, name)))
                 confirmed.put(vm, report(vm, name, cluster.now()));
         });
         firstSeen = seen;
@@ -116,7 +119,7 @@ public final class StrayFinder {
         return Duration.between(since, now).abs().compareTo(time) >= 0;
     }
 
-    /// Asks the scheduler only about a guest that the histories don't plainly have here.
+    /// Judges the guests of one scan. It queries the scheduler only about a guest that the histories don't plainly show here.
     private final class Look {
         private final Snapshot cluster;
         private final Set<String> recorded;
@@ -151,8 +154,8 @@ public final class StrayFinder {
         }
 
         boolean isConfirmed(String vm, GuestName name) {
-            // Its agent may deny it at any moment, so the last look counts even if all was well
-            // then.
+            // The agent may report a hidden guest as stopped at any moment, so the last scan counts
+            // even if all was well then.
             if (name.isHidden()) return formerDomains.contains(name.domain());
             Instant first = firstSeen.get(vm);
             if (first == null) return false;

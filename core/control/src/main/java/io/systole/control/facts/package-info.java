@@ -1,4 +1,5 @@
-/// Decides what a host reports to the scheduler: which VMs it can't run, and which it runs outside the cluster's control.
+/// Decides which host facts `systoled` publishes for the scheduler: the VMs that a host can't run, and its stray guests. It also
+/// compares guests and definition files with the current definitions.
 @NullMarked
 package io.systole.control.facts;
 

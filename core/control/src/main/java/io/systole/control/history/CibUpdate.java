@@ -5,10 +5,10 @@ import io.systole.cib.patch.CibVersion;
 import io.systole.cib.patch.Patch;
 import java.util.Optional;
 
-/// The document after a change.
+/// The CIB after a change, with the patch that has led to it.
 ///
-/// @param document with its comments
-/// @param patch    what has changed since the last update; empty where the document was read again as a whole
+/// @param document the CIB, including its XML comments
+/// @param patch    the change since the last update; empty if the whole CIB was read again
 public record CibUpdate(Element document, Optional<Patch> patch) {
     public CibVersion version() {
         return CibVersion.of(document);

@@ -8,9 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Derives from each document of a series what has happened since the one before. Events and histories are both made of it.
+/// Finds what has happened between consecutive CIBs: host events, operations, false alarms and failed checks. Both
+/// [ClusterEvents] and [HistoryBuilder] build on it.
 final class ClusterChanges {
-    /// @param operations begun or ended, the oldest first. Not the stops that only clear up after a migration
+    /// @param operations those that have begun or ended, the oldest first, except stops that only clean up after a migration
     /// @param removedCopies the stops of what a probe had found on the target of a failed migration
     record News(
             List<HostEvent> hosts,
@@ -55,7 +56,7 @@ final class ClusterChanges {
         return new News(hosts, found, refuted, removed, checks.in(document, found));
     }
 
-    /// If an arrival and a stop are new in the same document, none shows the state between them.
+    /// Returns what the host of a stop held before it. If an arrival and a stop are new in the same CIB, no CIB shows that state.
     private Holds heldBefore(PastOperation operation, List<PastOperation> earlier, Instant at) {
         if (!operation.is(Task.STOP)) return Holds.RESOURCE;
         for (PastOperation it : earlier.reversed())

@@ -5,13 +5,13 @@ import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.util.List;
 
-/// Something that has just happened in the cluster, and that an operator is informed of.
+/// An event that is shown to the operator as it happens, such as a drain, a migration or a failure. [ClusterEvents] finds them.
 public sealed interface ClusterEvent {
-    /// The `reason` of a failure is empty if the agent has given none.
+    /// An event of one resource. The `reason` of a failure is empty if the agent has given none.
     sealed interface OfResource extends ClusterEvent {
         String resource();
 
-        /// The hosts on which it starts, stops or changes its role, or between which it migrates.
+        /// Returns the hosts on which the resource starts, stops or changes its role, or between which it migrates.
         default List<NodeName> hosts() {
             return switch (this) {
                 case MigrationBegan it -> List.of(it.source(), it.target());
@@ -47,14 +47,14 @@ public sealed interface ClusterEvent {
 
     record Arrived(String resource, NodeName host) implements OfResource {}
 
-    /// A probe has found it on the target of a migration.
+    /// A probe has found the resource on the target of a migration.
     record FoundRunning(String resource, NodeName host) implements OfResource {}
 
     record Started(String resource, NodeName host) implements OfResource {}
 
     record Stopped(String resource, NodeName host) implements OfResource {}
 
-    /// What a failed migration has left on its target.
+    /// The incomplete copy on the target of a failed migration has been stopped.
     record CopyRemoved(String resource, NodeName host) implements OfResource {}
 
     record Promoted(String resource, NodeName host) implements OfResource {}
@@ -84,7 +84,7 @@ public sealed interface ClusterEvent {
         }
     }
 
-    /// Its check has passed, it starts again, or an operator has dismissed the failure.
+    /// A VM has ceased to be unhealthy: its check has passed, it starts again, or an operator has dismissed the failure.
     record ReportEnded(String resource) implements OfResource {}
 
     default String message() {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds the events between one CIB and the next. To be given each document in turn, by one thread at a time.
+/// Finds the [ClusterEvent]s between one CIB and the next. Pass it each CIB in order, from one thread at a time.
 public final class ClusterEvents {
     /// How much the clocks of two hosts may differ.
     private static final Duration DIFFERENCE = Duration.ofSeconds(10);
@@ -41,10 +41,10 @@ public final class ClusterEvents {
     public List<ClusterEvent> after(Element document, Instant now) {
         var events = new ArrayList<ClusterEvent>();
         for (NodeName host : CibValues.hosts(document).keySet()) {
-            boolean is = Drain.isOn(document, host);
-            if (is != Drain.isOn(last, host))
+            boolean isDrained = Drain.isOn(document, host);
+            if (isDrained != Drain.isOn(last, host))
                 events.add(
-                        is ? new ClusterEvent.DrainBegan(host) : new ClusterEvent.DrainEnded(host));
+                        isDrained ? new ClusterEvent.DrainBegan(host) : new ClusterEvent.DrainEnded(host));
         }
 
         Map<String, MigrationReport> reports = MigrationReport.all(document);
@@ -68,7 +68,7 @@ public final class ClusterEvents {
         return events;
     }
 
-    /// The errors of migrations whose failure was an event before.
+    /// Returns the hypervisor's errors for migrations whose failure has been reported already.
     private List<ClusterEvent> lateErrors(
             List<PastOperation> news, Map<String, MigrationReport> reports) {
         var events = new ArrayList<ClusterEvent>();

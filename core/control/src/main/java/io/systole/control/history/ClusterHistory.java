@@ -5,11 +5,12 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 
-/// The decisions that have moved something, found in one pass over past documents by the operations that hosts have recorded.
+/// What has happened in a cluster over a period, derived from the operations recorded in past CIBs. [ExplainedHistory] adds
+/// reasons.
 ///
-/// @param decisions the oldest first
-/// @param hosts     how hosts went and came, the oldest first
-/// @param gaps      when this host did not listen, though something happened
+/// @param decisions those that have moved a resource, the oldest first
+/// @param hosts     how hosts have left and joined, the oldest first
+/// @param gaps      the periods in which this host has missed changes
 public record ClusterHistory(
         List<PastDecision> decisions,
         List<HostEvent> hosts,
@@ -29,15 +30,15 @@ public record ClusterHistory(
         gaps = List.copyOf(gaps);
     }
 
-    public static ClusterHistory of(PastCibs past, Instant from, Instant until) throws IOException {
-        var pass = new HistoryBuilder();
-        past.between(from, until, pass);
-        return pass.history();
+    public static ClusterHistory of(PastCibs cibs, Instant from, Instant until) throws IOException {
+        var builder = new HistoryBuilder();
+        cibs.between(from, until, builder);
+        return builder.history();
     }
 
     public static ClusterHistory of(List<JournalEntry> entries) {
-        var pass = new HistoryBuilder();
-        entries.forEach(pass);
-        return pass.history();
+        var builder = new HistoryBuilder();
+        entries.forEach(builder);
+        return builder.history();
     }
 }

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The changes of the configuration.
+/// The past versions of the CIB's configuration, each with its author and its differences from the one before.
 ///
 /// @param changes   the oldest first. The first one is the oldest configuration that is known
-/// @param documents returns the document after a change; with its configuration, if with nothing else
+/// @param documents returns the CIB after a change; it may have only the configuration
 public record ConfigurationHistory(List<Change> changes, Function<Change, Element> documents) {
     /// A changed configuration.
     ///
-    /// @param number  the version of the document without the changes of its status: `0.42`
+    /// @param number  the CIB's version without the count of status updates: `0.42`
     /// @param at      when this host was notified of it
     /// @param by      who changed it, if that is known: `root on xen1 (cibadmin)`
     /// @param changes what changed, a line for each setting; none for the oldest
@@ -40,18 +40,18 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
         changes = List.copyOf(changes);
     }
 
-    /// Found in one pass over past documents.
+    /// Builds the history in one pass over past CIBs.
     ///
-    /// @param present the document as it is now, if the cluster can be asked
+    /// @param present the current CIB, if the cluster can be queried
     public static ConfigurationHistory of(
-            PastCibs past,
+            PastCibs cibs,
             Instant from,
             Instant until,
             Optional<Element> present,
             Disclosure disclosure)
             throws IOException {
         var pass = new Pass(disclosure);
-        past.between(from, until, pass::accept);
+        cibs.between(from, until, pass::accept);
         present.ifPresent(it -> {
             pass.accept(new JournalEntry(until, new CibUpdate(it, Optional.empty())));
             pass.noteAuthor(it);
@@ -59,7 +59,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
         return pass.history();
     }
 
-    /// The configuration of that number, also if the number shows the changes of the status.
+    /// Returns the change with this version number. A third part, for status updates, is ignored.
     public Optional<Change> find(String number) {
         return changes.reversed().stream()
                 .filter(change ->
@@ -74,7 +74,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
     private static final class Pass {
         private final List<Change> changes = new ArrayList<>();
 
-        /// Each after the change of the same position.
+        /// The CIB after each entry of `changes`, at the same index.
         private final List<Element> documents = new ArrayList<>();
 
         private final Disclosure disclosure;
@@ -92,7 +92,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
             Element document = entry.update().document();
             boolean isChange =
                     changes.isEmpty() || !CibValues.isSame(documents.getLast(), document);
-            // A document after a patch still shows who made the change before.
+            // A patched CIB still shows who made the previous change.
             if (!isChange || entry.update().patch().isPresent()) noteAuthor(document);
             if (isChange) add(entry.at(), document);
         }
@@ -115,7 +115,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
             documents.add(document);
         }
 
-        /// Of the latest change, unless it is known.
+        /// Sets the author of the latest change, unless it is known already.
         private void noteAuthor(Element document) {
             if (changes.isEmpty() || changes.getLast().by().isPresent()) return;
             Optional<String> author =

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The operations of a transition so far.
+/// Collects the operations of one past transition while [HistoryBuilder] reads the CIBs, and turns them into a [PastDecision].
 final class DecisionDraft {
     private record Slot(NodeName host, TaskName task) {}
 
@@ -32,10 +32,10 @@ final class DecisionDraft {
         down.ifPresent(it -> downs.put(operation.resource(), it));
     }
 
-    /// Whether an operation, even of a later transition, is the arrival of a live migration of this one.
+    /// Returns whether an operation, even of a later transition, is the arrival of a live migration of this one.
     boolean isEndedBy(PastOperation operation) {
-        var ofIt = operations.getOrDefault(operation.resource(), Map.of());
-        PastOperation departure = ofIt.get(new Slot(operation.source(), Task.MIGRATE_TO));
+        var ofResource = operations.getOrDefault(operation.resource(), Map.of());
+        PastOperation departure = ofResource.get(new Slot(operation.source(), Task.MIGRATE_TO));
 
         return operation.is(Task.MIGRATE_FROM)
                 && departure != null
@@ -50,12 +50,12 @@ final class DecisionDraft {
 
     PastDecision decision(Map<String, MigrationReport> reports) {
         var movements = new ArrayList<Movement>();
-        operations.forEach((resource, ofIt) ->
+        operations.forEach((resource, ofResource) ->
                 movements.addAll(
                         Movements.of(
                                 resource,
-                                ofIt.values().stream().map(it -> it.with(reports)).toList())));
-        // Of a clone, other instances keep running.
+                                ofResource.values().stream().map(it -> it.with(reports)).toList())));
+        // A clone has no downtime, because its other instances keep running.
         if (!downs.isEmpty())
             downs.keySet().retainAll(CibReader.understand(decision.before()).resources().single());
         movements.replaceAll(movement ->

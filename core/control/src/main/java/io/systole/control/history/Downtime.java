@@ -4,12 +4,12 @@ import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A time in which a resource, of which only one copy runs, ran nowhere.
+/// A period in which a resource that is not cloned ran nowhere.
 ///
 /// @param host      where it ran before
 /// @param from      for a crash, when the cluster found out
 /// @param until     the end of its next start, or of the probe that has found it again; none while it is down
-/// @param startedOn where that was
+/// @param startedOn the host of that start or probe
 public record Downtime(
         String resource,
         Cause cause,
@@ -19,7 +19,7 @@ public record Downtime(
         Optional<NodeName> startedOn) {
 
     public enum Cause {
-        /// By the cluster.
+        /// The cluster has stopped it.
         STOPPED,
         /// It was found dead.
         CRASHED,

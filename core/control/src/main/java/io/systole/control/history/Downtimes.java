@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Remembers since when resources are down. What starts them again may be a later decision than what ended them.
+/// Tracks the [Downtime]s of resources through a series of operations and host events. A downtime may span several decisions.
 final class Downtimes {
 
-    /// @param lostHost with which it went down, if it did
+    /// @param lostHost the host with which the resource went down, if it did
     record Down(Instant since, Optional<NodeName> lostHost) {}
 
     private record Place(String resource, NodeName host) {}
@@ -55,7 +55,7 @@ final class Downtimes {
             leave(resource, event.host(), Cause.LOST, event.at());
     }
 
-    /// The stop of an incomplete copy on the target of a failed migration.
+    /// Processes the stop of an incomplete copy on the target of a failed migration.
     void followRemoval(PastOperation stop) {
         leave(stop.resource(), stop.host(), Cause.CRASHED, stop.began());
     }
@@ -86,8 +86,8 @@ final class Downtimes {
             if (!operation.is(Task.MONITOR)) places(resource).clear();
             places(resource).add(host);
             open.remove(resource);
-            // A start's result may be lost with a controller. What is found without any was not
-            // down: a false alarm, or a lost host that is back.
+            // A start's result may be lost with a controller. A resource that is found without any
+            // start was not down: it was a false alarm, or a lost host is back.
             boolean wasDown = startsTried.remove(resource);
             known.filter(it -> wasDown || it.cause() == Cause.STOPPED)
                     .ifPresent(it -> ended.add(it.endedBy(operation)));
@@ -99,7 +99,7 @@ final class Downtimes {
                                 Optional.of(it.host()).filter(_ -> it.cause() == Cause.LOST)));
     }
 
-    /// A check with changed parameters may look for another guest.
+    /// A monitor with changed parameters does not count, because it may look for another guest.
     private boolean isFoundDead(PastOperation operation) {
         return operation.is(Task.MONITOR)
                 && operation.saysStopped()
@@ -113,7 +113,7 @@ final class Downtimes {
             open.putIfAbsent(resource, Downtime.open(resource, cause, host, at));
     }
 
-    /// The oldest first.
+    /// Returns the downtimes of these resources, the oldest first.
     List<Downtime> of(Set<String> resources) {
         return Stream.concat(ended.stream(), open.values().stream())
                 .filter(it -> resources.contains(it.resource()))

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// A decision of the past with its reasons.
+/// A past decision of the scheduler with the reasons for each movement, as `systole history` shows it.
 ///
-/// @param number        the version of the document in which it shows first
+/// @param number        the version of the first CIB that shows it
 /// @param at            when a host was notified of it
-/// @param policy        by which it was decided
+/// @param policy        the policy by which it was decided
 /// @param configuration what had changed since the decision before, line by line
 public record ExplainedDecision(
         String number,
@@ -30,9 +30,9 @@ public record ExplainedDecision(
         configuration = List.copyOf(configuration);
     }
 
-    /// Asks the scheduler once more.
+    /// Finds the reasons by running the scheduler again on the CIB of that time.
     ///
-    /// @param choice takes the policy that the document named, and returns the one that decided
+    /// @param choice takes the policy that the CIB named, and returns the one that decided
     public static ExplainedDecision of(
             PastDecision decision,
             Function<Optional<Policy>, Policy> choice,
@@ -71,7 +71,7 @@ public record ExplainedDecision(
                                                 .filter(why::concerns)
                                                 .isPresent())
                         .limit(1)
-                        // After a gap the last known document may lead to no move at all.
+                        // After a gap the last known CIB may lead to no move at all.
                         .filter(why -> why.outcome().change().isPresent())
                         .flatMap(why ->
                                 OperatorReasonText.of(decision.before()).motives(why).stream());

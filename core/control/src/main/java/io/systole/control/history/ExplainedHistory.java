@@ -4,11 +4,11 @@ import io.systole.cib.status.FailedCheck;
 import io.systole.control.history.ClusterHistory.Gap;
 import java.util.List;
 
-/// The decisions of a time with their reasons.
+/// The decisions of a period with their reasons, and its other events, as `systole history` shows them.
 ///
 /// @param decisions the oldest first
-/// @param hosts     how hosts went and came, the oldest first
-/// @param gaps      when systoled did not listen, though something happened
+/// @param hosts     how hosts have left and joined, the oldest first
+/// @param gaps      the periods in which `systoled` has missed changes
 public record ExplainedHistory(
         List<ExplainedDecision> decisions,
         List<HostEvent> hosts,

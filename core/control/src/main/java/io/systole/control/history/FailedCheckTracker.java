@@ -10,7 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Finds the checks that have failed since the document before. One failure may show both in a note and in a history.
+/// Finds the service checks that have failed since the previous CIB. A failure that is both in a meta-attribute and in a history
+/// counts once.
 final class FailedCheckTracker {
 
     /// @param ended the VMs whose notes are gone

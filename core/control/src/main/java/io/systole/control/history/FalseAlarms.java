@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds false alarms by the monitor that the scheduler starts once all answers were good.
+/// Finds [FalseAlarm]s in a series of operations, by the monitor that the scheduler starts once all repetitions have succeeded.
 final class FalseAlarms {
 
     private record Place(String resource, NodeName host) {}

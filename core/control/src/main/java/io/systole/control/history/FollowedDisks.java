@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A definition has followed its guest to other images, as after a snapshot.
+/// The event that a VM's definition was updated to the disk images that its guest uses, as after a snapshot.
 ///
 /// @param change such as "vda is /srv/db.snap instead of /srv/db.img"
 public record FollowedDisks(Instant at, String resource, String change) {
@@ -24,7 +24,7 @@ public record FollowedDisks(Instant at, String resource, String change) {
                 .collect(joining(", "));
     }
 
-    /// Whether this was the latest change of that disk.
+    /// Returns whether this was the latest change of that disk.
     public static boolean isLatest(Element document, String vm, OutdatedDisk disk) {
         return ResourceSettings.value(document, vm, ATTRIBUTE)
                 .filter(it -> (it + ", ").contains(describe(List.of(disk)) + ", "))

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Makes a history of documents, given one by one and the oldest first. They need not be all that the cluster had: the scheduler's
-/// saved inputs will do. It keeps those on which a movement was decided.
+/// Builds a [ClusterHistory] from past CIBs, passed one by one and the oldest first. The series may be incomplete: the
+/// scheduler's saved inputs are enough. It keeps the CIBs on which a movement was decided.
 public final class HistoryBuilder implements Consumer<JournalEntry> {
     private record Pending(PastOperation operation, DecisionDraft draft) {}
 
@@ -36,7 +36,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     private final Map<NodeName, Map<String, Pending>> pending = new HashMap<>();
     private final Map<NodeName, Instant> lastSeen = new HashMap<>();
 
-    /// They may come after the results that they are about.
+    /// The migration reports by key. They may arrive after the results that they are about.
     private final Map<String, MigrationReport> reports = new HashMap<>();
 
     private final Downtimes downtimes = new Downtimes();
@@ -45,7 +45,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     private @Nullable ClusterChanges changes;
     private @Nullable JournalEntry last;
 
-    /// What the latest decision was made on; first the first document.
+    /// The CIB on which the latest decision was made; initially the first CIB.
     private Element decidedLast = Element.of("cib");
 
     @Override
@@ -93,7 +93,8 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
         return new Timeline(downtimes.of(single), drains.all());
     }
 
-    /// A host falls silent before the others give it up. Until then they can't change the document, even if they have fenced it.
+    /// Dates the loss of a host back to when it fell silent. Until the others give it up they can't change the CIB, even if they
+    /// have fenced it.
     private HostEvent backdated(HostEvent event) {
         if (event.what() != HostEvent.Kind.LOST && event.resources().isEmpty()) return event;
         Instant silent = event.at().minus(lossDelay);

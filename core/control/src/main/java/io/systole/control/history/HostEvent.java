@@ -10,9 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// A host has gone, or has come.
+/// A past change of a host's membership: it has joined, left, been lost or been fenced.
 ///
-/// @param number the version of the document in which it shows first; none if only the fencer reports it
+/// @param number the version of the first CIB that shows it; none if only the fencer reports it
 /// @param resources what went down with the host, without clones
 /// @param by the host that did the fencing, if that is known
 public record HostEvent(
@@ -26,14 +26,14 @@ public record HostEvent(
         LOST,
         FENCED,
         FENCING_FAILED,
-        /// An operator has told the cluster that the host is off.
+        /// An operator has confirmed that the host is off.
         CONFIRMED_OFF,
         /// It is off, and no loss or fencing is known.
         LEFT,
         JOINED
     }
 
-    /// How far apart the fencer and the document may report the same fencing.
+    /// How far apart in time the fencer and the CIB may report the same fencing.
     private static final Duration SAME_FENCING = Duration.ofSeconds(30);
 
     public HostEvent {
@@ -46,7 +46,7 @@ public record HostEvent(
 
     /// Adds what only the fencer knows: who has fenced, and the attempts that failed.
     ///
-    /// @param fencings of the same time as the events
+    /// @param fencings from the same period as the events
     public static List<HostEvent> withFencings(List<HostEvent> events, List<PastFencing> fencings) {
         var all = new ArrayList<>(events);
         for (PastFencing fencing : fencings) {

@@ -2,8 +2,8 @@ package io.systole.control.history;
 
 import java.time.Instant;
 
-/// The document after a change.
+/// One past CIB in the journal of `systoled`, with its time.
 ///
 /// @param at     when this host was notified of it
-/// @param update without a patch, changes may have been missed before it
+/// @param update if it has no patch, changes may have been missed before it
 public record JournalEntry(Instant at, CibUpdate update) {}

@@ -6,8 +6,8 @@ import io.systole.model.LenientParser;
 import java.time.Duration;
 import java.util.Optional;
 
-/// How long Corosync takes to give up a silent host. A host was lost that much earlier than the document shows. The journal notes it in
-/// its copies of the document, as Pacemaker does not.
+/// Stores and reads the time that Corosync takes to give up a silent host. A host was lost that much earlier than the CIB shows.
+/// Pacemaker does not record it, so the journal adds it to its copies of the CIB.
 public final class LossDelay {
     private static final String ATTRIBUTE = "systole-loss-delay-ms";
 

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Follows how hosts go and come. A single document can't tell it: a fenced host looks like one that has left in good order.
+/// Derives [HostEvent]s from a series of CIBs. One CIB is not enough, because a fenced host looks like one that has left cleanly.
 final class MembershipChanges {
     private enum State {
         ONLINE,
@@ -27,7 +27,7 @@ final class MembershipChanges {
 
     private final Map<NodeName, State> states = new HashMap<>();
 
-    /// The latest document in which each host was online.
+    /// The latest CIB in which each host was online.
     private final Map<NodeName, Element> lastOnline = new HashMap<>();
 
     private final MigrationEnds ends;
@@ -84,7 +84,7 @@ final class MembershipChanges {
         return wasLeaving ? State.OFF : State.LOST;
     }
 
-    /// Such a document knows nothing yet, not even of its own host.
+    /// Returns whether the CIB is from a Pacemaker that has just started, and knows nothing yet, not even of its own host.
     private static boolean isOfStartingPacemaker(Element document) {
         return !CibValues.isAnyHostOnline(document)
                 && document.children("status")

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Asks the scheduler what the ends of a live migration hold. It remembers which migrations were recorded, so that other operations
-/// cost nothing.
+/// Determines whether the source or target of a live migration holds the resource or only a leftover, so that a clean-up is not
+/// reported as an outage. It queries the scheduler only about recorded migrations, so other operations cost nothing.
 final class MigrationEnds {
     enum Holds {
-        /// Also for a host that is no end of a migration.
+        /// The resource itself. This is also the result for a host that is no end of a migration.
         RESOURCE,
         /// The resource has left, or has not arrived. A stop there interrupts nothing.
         LEFTOVER,
@@ -26,8 +26,8 @@ final class MigrationEnds {
 
     private record Place(String resource, NodeName host) {}
 
-    /// A `migrate_to` without an arrival, and the latest answers of its ends. Elections and lost hosts erase these records, and
-    /// a single document then shows a paused copy like a guest that has arrived.
+    /// A `migrate_to` without an arrival, and the latest results from its ends. Elections and lost hosts erase these records, and
+    /// a single CIB then shows a paused copy like a guest that has arrived.
     private static final class Departure {
         final PastOperation operation;
         boolean hasLeft;
@@ -41,10 +41,10 @@ final class MigrationEnds {
 
     private final Map<String, Departure> departures = new HashMap<>();
 
-    /// The ends of migrations that the scheduler is asked about.
+    /// The ends of migrations that need a query of the scheduler.
     private final Set<Place> open = new HashSet<>();
 
-    /// Its answers from before pending stops, whose records replace the evidence.
+    /// The scheduler's results from before pending stops, whose records overwrite the evidence.
     private final Map<Place, Holds> stopping = new HashMap<>();
 
     /// @param held for a stop, what its host held before

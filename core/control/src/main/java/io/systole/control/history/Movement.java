@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// What became of a resource by one decision.
+/// What one past decision has done to a resource, such as a migration or a restart, and its result.
 ///
-/// @param resource as executors know it
+/// @param resource its id in the histories
 /// @param from     where it ran, if it did
 /// @param to       where it was to run, if it was
 /// @param began    by the clock of the host that did it
@@ -42,7 +42,7 @@ public record Movement(
         PROMOTED,
         DEMOTED;
 
-        /// Between "could not" and the host.
+        /// Returns the words between "could not" and the host in a message.
         public String attempt() {
             return switch (this) {
                 case MIGRATED -> "migrate to";
@@ -55,7 +55,7 @@ public record Movement(
     }
 
     public sealed interface Result {
-        /// @param pause how long a migrated guest stood still, if its hypervisor has reported that
+        /// @param pause how long a migrated guest was paused, if its hypervisor has reported that
         record Done(Duration took, Optional<Duration> pause) implements Result {
             public Done(Duration took) {
                 this(took, Optional.empty());
@@ -65,17 +65,17 @@ public record Movement(
         /// @param reason without a subject
         /// @param took   until it failed
         record Failed(String reason, Duration took) implements Result {
-            /// By an operator. Hosts of all versions report it in these words.
+            /// Returns whether an operator has cancelled the migration. Hosts of all versions report that in these words.
             public static boolean isCancel(String reason) {
                 return reason.equals("it was cancelled");
             }
         }
 
-        /// Nothing was heard of its end.
+        /// No result has been recorded.
         record Unfinished() implements Result {}
     }
 
-    /// A start is a restart if the resource was lost with its host.
+    /// Adds the downtime that this start has ended. The start becomes a restart if the resource was lost with its host.
     Movement after(Downtimes.Down end) {
         if (manner != Manner.STARTED && manner != Manner.RESTARTED) return this;
         // After a gap a loss may be known only later than the start.
@@ -97,7 +97,7 @@ public record Movement(
                 true);
     }
 
-    /// An agent may quote its parameters when it fails.
+    /// Masks the secrets in the reason of a failure, because an agent may quote its parameters.
     Movement withoutSecrets(Element document) {
         if (!(result instanceof Result.Failed(var reason, var took))) return this;
         return new Movement(

@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Derives from the operations of a resource in one decision what became of it.
+/// Derives the [Movement]s of a resource from its operations in one transition.
 final class Movements {
     private final String resource;
     private final Collection<PastOperation> operations;
@@ -24,7 +24,7 @@ final class Movements {
     static List<Movement> of(String resource, Collection<PastOperation> operations) {
         var movements = new Movements(resource, operations);
         movements.findMigrations();
-        // What is stopped after a migration is what was left of the resource where it came from.
+        // A stop after a migration only cleans up the source.
         if (movements.found.isEmpty()) movements.findStartsAndStops();
         else movements.findFailedStops();
         movements.findRoles();
@@ -48,7 +48,7 @@ final class Movements {
                             ? arrival.map(it -> result(departure, it))
                                     .orElseGet(Result.Unfinished::new)
                             : result(departure, departure);
-            // Whatever the source has reported.
+            // A successful arrival counts, whatever the source has reported.
             if (arrival.filter(PastOperation::hasWorked).isPresent())
                 result = new Result.Done(took(departure, arrival.get()), arrival.get().pause());
             add(
@@ -59,8 +59,8 @@ final class Movements {
                     result);
             arrival.ifPresent(arrivals::remove);
         }
-        // The host of a successful departure forgets it soon. Where this one did not listen
-        // meanwhile, the arrival decides.
+        // The source soon loses the record of a successful departure. If this host has missed it,
+        // the arrival decides.
         for (PastOperation arrival : arrivals)
             add(
                     Manner.MIGRATED,

@@ -15,16 +15,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
-/// Finds the operations that no document before has shown. After each election of a coordinator the hosts erase their histories and
-/// write them again, partly under other ids, so comparing two documents would report old operations as new.
+/// Finds the operations in a CIB that no earlier CIB has shown. After each DC election the hosts erase their histories and write
+/// them again, partly under other ids, so comparing two CIBs would report old operations as new.
 public final class NewOperations {
-    /// Of each kind. A history has only a few entries for the same task.
+    /// How many operations of each [Kind] are remembered. A history has only a few entries for the same task.
     private static final int REMEMBERED = 6;
 
     /// Times are recorded in whole seconds.
     private static final Duration ROUNDING = Duration.ofSeconds(2);
 
-    /// After a gap several come at once, and a departure has to be known before its arrival.
+    /// After a gap several operations appear at once, and a departure must come before its arrival.
     private static final Comparator<PastOperation> ORDER =
             Comparator.comparing(PastOperation::began)
                     .thenComparing(it -> !it.is(Task.MIGRATE_TO))
@@ -36,13 +36,13 @@ public final class NewOperations {
 
     private final Map<Kind, LinkedHashSet<String>> known = new HashMap<>();
 
-    /// Most of a document stays the same from one change to the next.
+    /// The elements seen last, to skip them: most of a CIB stays the same from one change to the next.
     private final Map<String, Element> unchanged = new HashMap<>();
 
-    /// By each host's own clock: what ended before is older than the first document, though that may not show it.
+    /// By each host's own clock: an operation that ended earlier is older than the first CIB, though that may not show it.
     private final Map<NodeName, Instant> beginnings = new HashMap<>();
 
-    /// All operations of the first document.
+    /// Returns all operations of the first CIB.
     public List<PastOperation> inFirst(Element document, Instant at) {
         List<PastOperation> all = in(document);
         for (PastOperation operation : all)
@@ -51,7 +51,7 @@ public final class NewOperations {
         return all;
     }
 
-    /// The oldest first.
+    /// Returns the new operations, the oldest first.
     public List<PastOperation> in(Element document) {
         var found = new ArrayList<PastOperation>();
         document.children("status")
@@ -78,7 +78,7 @@ public final class NewOperations {
         }
     }
 
-    /// @return whether it was unknown
+    /// Records the operation, and returns whether it is new.
     private boolean remember(PastOperation operation) {
         var kind =
                 new Kind(

@@ -7,15 +7,15 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The documents that a cluster had in the past.
+/// A source of a cluster's past CIBs, such as the journal of `systoled`.
 public interface PastCibs {
-    /// The newest document up to a moment, if any is known.
+    /// Returns the newest CIB up to this time, if any is known.
     Optional<JournalEntry> at(Instant moment) throws IOException;
 
-    /// All documents of a time in their order, the first one as it was at its beginning.
+    /// Passes all CIBs of a period to the reader, in order. The first one is the CIB as it was at `from`.
     void between(Instant from, Instant until, Consumer<JournalEntry> reader) throws IOException;
 
-    /// Writes down all that is known of a time, for another host that has missed it. Nothing where there are no other hosts.
+    /// Writes all that is known of a period, for another host that has missed it. Does nothing where there are no other hosts.
     default void copy(Instant from, Instant until, Disclosure disclosure, OutputStream to)
             throws IOException {}
 }

@@ -12,19 +12,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// A transition of the cluster that has moved something.
+/// A past transition that has moved at least one resource, with the CIB on which it was decided.
 ///
-/// @param number    the version of the document in which it shows first: the same on each host that listened
+/// @param number    the version of the first CIB that shows it; the same on each host that was recording
 /// @param at        when this host was notified of it
-/// @param before    the document that it was decided on
-/// @param previous  the document before the decision before, or the first one that was looked at
+/// @param before    the CIB on which it was decided
+/// @param previous  the CIB on which the previous decision was made, or the first one that was read
 public record PastDecision(
         String number, Instant at, Element before, Element previous, List<Movement> movements) {
     public PastDecision {
         movements = List.copyOf(movements);
     }
 
-    /// The reason that an operator gave for what has led to a movement: a drain, or a request for the resource itself.
+    /// Returns the reason that an operator gave for the drain, or for the request, that has led to a movement.
     public Optional<String> reason(Movement movement) {
         Optional<String> ofRequest = ResourceSettings.reason(before, movement.resource());
         boolean isNew = !ofRequest.equals(ResourceSettings.reason(previous, movement.resource()));
@@ -34,7 +34,7 @@ public record PastDecision(
                 .or(() -> isNew ? ofRequest : Optional.empty());
     }
 
-    /// What the documents themselves show of the cause of a movement. The scheduler can't, as it knows no past.
+    /// Returns the cause of a movement that the CIBs themselves show. The scheduler can't, because it knows no earlier CIB.
     Optional<String> occasion(Movement movement) {
         if (movement.isAfterLoss()) return movement.from().map(host -> host + " went down");
         if (TargetRole.isStopped(before, movement.resource())) return Optional.empty();

@@ -13,26 +13,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// The recorded decisions of a cluster, out of the journal of a host or from a server.
+/// The source of `systole history`: the recorded decisions of a cluster, from the local journal or from a server.
 public interface PastDecisions {
-    /// The present time of the cluster.
+    /// Returns the current time of the cluster.
     Instant now();
 
-    /// The newest document that is known.
+    /// Returns the newest known CIB.
     Element document();
 
-    /// What the fencer remembers.
+    /// Returns the fencing history.
     Reported<List<PastFencing>> fencings();
 
-    /// The decisions since a moment, with the movements that are meant.
-    ExplainedHistory since(Instant from, Predicate<Movement> isMeant);
+    /// Returns the history since `from`, with only the movements that match.
+    ExplainedHistory since(Instant from, Predicate<Movement> filter);
 
-    /// Several that a host was notified of at once have the same number.
+    /// Returns the decisions with this number. Several that a host was notified of at once have the same number.
     List<ExplainedDecision> find(String number);
 
-    /// With what the fencer knows, and only about the resources and hosts that are meant.
+    /// Returns the history of the named resources and hosts, merged with the fencing history.
     ///
-    /// @param names none for all
+    /// @param names empty for all
     default ExplainedHistory about(Set<String> names, Instant from, List<PastFencing> fencings) {
         ExplainedHistory history =
                 since(from, it -> names.isEmpty() || names.stream().anyMatch(it::concerns));
@@ -64,7 +64,7 @@ public interface PastDecisions {
                 history.decisions(), hosts, alarms, checks, disks, history.gaps());
     }
 
-    /// The events of hosts that have this number, or that have led to these decisions: each from the loss of a host to its return.
+    /// Returns the host events that have this number or have led to these decisions, each from the loss of a host to its return.
     default List<HostEvent> hostEvents(
             String number, List<ExplainedDecision> decisions, List<PastFencing> fencings) {
         var recoveries =
@@ -83,7 +83,7 @@ public interface PastDecisions {
             absence.add(event);
             if (event.what() == HostEvent.Kind.JOINED) open.remove(event.host());
         }
-        Predicate<HostEvent> isMeant =
+        Predicate<HostEvent> filter =
                 event ->
                         event.number().equals(Optional.of(number))
                                 || recoveries.stream()
@@ -91,7 +91,7 @@ public interface PastDecisions {
                                                 event.concerns(it.resource())
                                                         && event.at().equals(it.began()));
         return absences.stream()
-                .filter(absence -> absence.stream().anyMatch(isMeant))
+                .filter(absence -> absence.stream().anyMatch(filter))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -4,9 +4,9 @@ import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A time in which a host was drained.
+/// A period in which a host was drained.
 ///
-/// @param emptied when all had left it. None if that has not happened, or if the host was lost before
+/// @param emptied when all resources had left. None if that has not happened, or if the host was lost before
 /// @param until   none while it lasts
 public record PastDrain(
         NodeName host, Instant from, Optional<Instant> emptied, Optional<Instant> until) {}

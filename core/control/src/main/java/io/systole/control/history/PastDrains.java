@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Follows the drains through a series of documents.
+/// Derives the [PastDrain]s of all hosts from a series of CIBs.
 final class PastDrains {
     private final List<PastDrain> ended = new ArrayList<>();
     private final Map<NodeName, PastDrain> open = new LinkedHashMap<>();
@@ -59,7 +59,7 @@ final class PastDrains {
                 && ActiveOnHost.on(document, host).isEmpty();
     }
 
-    /// The oldest first.
+    /// Returns all drains, the oldest first.
     List<PastDrain> all() {
         return Stream.concat(ended.stream(), open.values().stream())
                 .sorted(Comparator.comparing(PastDrain::from))

@@ -14,12 +14,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// An operation of a resource, as its host has recorded it.
+/// One operation of a resource, such as a start or a monitor, as its host has recorded it in the CIB.
 public record PastOperation(String resource, NodeName host, HistoryEntry entry) {
     private static final String PROBED = "#probed";
     private static final NodeName UNNAMED = new NodeName("");
 
-    /// Whether it moves the resource, as a monitor does not.
+    /// Returns whether the operation changes the state of the resource, unlike a monitor.
     public boolean isMovement() {
         return task().changesState();
     }
@@ -28,12 +28,12 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
         return entry.task();
     }
 
-    /// Another one for each new result.
+    /// Returns a text that differs for each new result.
     String signature() {
         return entry.attribute("transition-magic", "") + entry.attribute("last-rc-change", "");
     }
 
-    /// The transition it belongs to: `ACTION:TRANSITION:EXPECTED:CONTROLLER` without the action.
+    /// Returns the id of its transition: `TRANSITION:CONTROLLER` from the key `ACTION:TRANSITION:EXPECTED:CONTROLLER`.
     public String transition() {
         String[] key = entry.attribute("transition-key", "").split(":", 4);
         return key.length < 4 ? "" : key[1] + ":" + key[3];
@@ -51,7 +51,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
         return !isPending() && entry.exitCode() == ExitCode.NOT_RUNNING;
     }
 
-    /// A probe has not found it, or the host can't run it at all.
+    /// Returns whether a probe has not found the resource, or the host can't run it at all.
     public boolean saysAbsent() {
         return saysStopped()
                 || entry.exitCode() == ExitCode.NOT_INSTALLED
@@ -66,7 +66,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
         return entry.id().equals(PROBED);
     }
 
-    /// This probe as the end of a migration, in the transition of its beginning.
+    /// Returns this probe as the arrival of a migration, in the transition of the departure.
     PastOperation asArrivalOf(PastOperation departure) {
         return new PastOperation(
                 resource, departure.target(), entry.asArrivalOf(departure.entry(), PROBED));
@@ -81,14 +81,14 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
         return new PastOperation(resource, host, entry.with(report.stream().toList()));
     }
 
-    /// How long the guest stood still, if this is its arrival and its host has reported that.
+    /// Returns how long the guest was paused, if this is its arrival and its host has reported that.
     Optional<Duration> pause() {
         return entry.report().orElse(null) instanceof MigrationReport.Paused(_, var pause)
                 ? Optional.of(pause)
                 : Optional.empty();
     }
 
-    /// As it has ended if its host went away meanwhile.
+    /// Returns this pending operation as ended by the loss of its host.
     PastOperation cutOff(String reason, Instant at) {
         return new PastOperation(resource, host, entry.cutOff(reason, at));
     }
@@ -103,7 +103,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
                         || (is(Task.MONITOR) && entry.exitCode() == ExitCode.PROMOTED));
     }
 
-    /// Why it has failed, if it has.
+    /// Returns why the operation has failed, if it has.
     Optional<String> failure() {
         if (isPending() || hasWorked()) return Optional.empty();
         String reason = entry.attribute("exit-reason", "");
@@ -129,7 +129,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
         return entry.route().map(MigrationRoute::target).orElse(UNNAMED);
     }
 
-    /// Counts the operations of a host.
+    /// Returns the call id, which counts the operations of a host.
     public long call() {
         return entry.callId();
     }

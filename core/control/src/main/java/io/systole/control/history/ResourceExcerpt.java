@@ -9,11 +9,12 @@ import io.systole.scheduler.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.List;
 
-/// Asks the scheduler about one resource, in a document without the other resources. It misses only a fencing that they cause.
+/// Computes the scheduler's state of one resource, on a CIB without the other resources. The result misses only a fencing that
+/// they would cause.
 public final class ResourceExcerpt {
     private ResourceExcerpt() {}
 
-    /// Always under `continuity`: by Pacemaker's rules a resource is active on both ends of a failed migration.
+    /// Always uses the policy `continuity`, because by Pacemaker's rules a resource is active on both ends of a failed migration.
     ///
     /// @param resource its id in the histories
     /// @return a state for each instance

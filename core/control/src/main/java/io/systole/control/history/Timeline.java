@@ -2,7 +2,7 @@ package io.systole.control.history;
 
 import java.util.List;
 
-/// When resources were down, and when hosts were drained. Each list has the oldest first.
+/// The periods in which resources were down or hosts were drained. Each list has the oldest first.
 public record Timeline(List<Downtime> downtimes, List<PastDrain> drains) {
     public static final Timeline EMPTY = new Timeline(List.of(), List.of());
 }

@@ -1,4 +1,4 @@
-/// What happened in a cluster: its past documents, the decisions in them, and the reasons for these.
+/// Derives what has happened in a cluster from a series of CIBs: events, decisions with their reasons, lost hosts and downtimes.
 @NullMarked
 package io.systole.control.history;
 

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The load of all hosts that have a fresh report. It follows the CIB, not the reports, in where a VM runs: so it is right as soon
-/// as a VM has moved.
+/// The measured load of all hosts with a current report, and the ranking of the moves that would relieve them. It takes a VM's
+/// host from the CIB, not from the reports, so it is right as soon as a VM has moved.
 public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
     /// A smaller gain in fullness is not worth a migration.
     private static final double LEAST_GAIN = 0.05;
@@ -29,7 +29,7 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
     private static final int REST_MINUTES = 120;
 
     public record Host(Amount capacity, Amount used) {
-        /// Above 1 the host is full.
+        /// Returns the greater of CPU and memory use, relative to its limit. Above 1 the host is full.
         double fullness(LoadLimits limits) {
             return Math.max(
                     used.cores() / capacity.cores() / limits.cpu(),
@@ -100,7 +100,7 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
         return hosts.keySet().stream().map(this::load).toList();
     }
 
-    /// Whether CPU, not memory, determines how full the host is.
+    /// Returns whether CPU, not memory, determines how full the host is.
     public boolean isCpuBound(NodeName name, LoadLimits limits) {
         Host it = host(name);
         return it.used().cores() / it.capacity().cores() / limits.cpu() >= it.fullness(limits);
@@ -117,7 +117,7 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
                 kept, vms.stream().filter(it -> kept.containsKey(it.host())).toList());
     }
 
-    /// The moves that are worth making: those from the fullest host first, and among them the most gain for the least memory.
+    /// Returns the worthwhile moves: those from the fullest host first, and among them the most gain for the least memory.
     public List<Move> candidates(LoadLimits limits, Predicate<Vm> mayMove) {
         record Rated(Move move, double source, double worth) {}
         var found = new ArrayList<Rated>();
@@ -161,7 +161,7 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
         return new ClusterLoad(changed, all);
     }
 
-    /// Whether the moves together are worth making: they relieve the fullest host that they touch, and fill none.
+    /// Returns whether the moves together are worth making: they relieve the fullest host that they touch, and fill none.
     public boolean gainsBy(List<Move> moves, LoadLimits limits) {
         ClusterLoad next = after(moves);
         var touched = moves.stream().flatMap(it -> Stream.of(it.vm().host(), it.target())).toList();

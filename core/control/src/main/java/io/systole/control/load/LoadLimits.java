@@ -3,7 +3,7 @@ package io.systole.control.load;
 import io.systole.control.view.Snapshot;
 import io.systole.model.LenientParser;
 
-/// The shares of CPU and memory, from 0 to 1, at which a host is full.
+/// The shares of CPU and memory, from 0 to 1, at which load balancing considers a host full.
 public record LoadLimits(double cpu, double memory) {
     public static final LoadLimits DEFAULT = new LoadLimits(0.8, 0.9);
 
@@ -13,11 +13,11 @@ public record LoadLimits(double cpu, double memory) {
                 share(cluster, "balance-memory", DEFAULT.memory));
     }
 
-    private static double share(Snapshot cluster, String option, double usual) {
+    private static double share(Snapshot cluster, String option, double fallback) {
         return cluster.observe()
                 .option(option)
                 .flatMap(LenientParser::percent)
                 .map(it -> it / 100.0)
-                .orElse(usual);
+                .orElse(fallback);
     }
 }

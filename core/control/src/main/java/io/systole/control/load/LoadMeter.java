@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Turns the counters of one host into a [LoadReport] of exponential means.
+/// Turns the CPU and memory counters of one host into a [LoadReport] of exponential moving averages.
 public final class LoadMeter {
     /// A sample of one minute weighs a thirtieth.
     private static final double MEAN_SECONDS = 1800;
@@ -22,7 +22,7 @@ public final class LoadMeter {
     /// The most that a sample can show, in multiples of the host's cores. The times of samples are not exact.
     private static final double MAX_OTHER = 1.1;
 
-    /// The same for a VM, whose vCPUs may all wait for a core.
+    /// The same limit for a VM, whose vCPUs may all wait for a core.
     private static final double MAX_VM = 4;
 
     /// How long a VM that has left stays in the report.

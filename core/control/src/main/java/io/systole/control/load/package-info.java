@@ -1,4 +1,4 @@
-/// The measured load of hosts and VMs, and which migration would relieve a host most.
+/// Computes the load of hosts and VMs from measurements, and ranks the migrations that would relieve a host.
 @NullMarked
 package io.systole.control.load;
 

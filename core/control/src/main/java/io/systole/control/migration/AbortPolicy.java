@@ -17,7 +17,8 @@ import java.util.Optional;
 /// Decides whether a change in the cluster aborts a running migration. Pacemaker's controller plans nothing while an operation
 /// runs, so a long migration would delay each fencing and recovery.
 public final class AbortPolicy {
-    /// How often one resource may abort the migration of a VM. One that fails again and again must not keep a drain from finishing.
+    /// How often one resource may abort the migration of a VM. One that fails again and again must not keep a drain from
+    /// finishing.
     private static final int MAX_ABORTS = 2;
 
     private AbortPolicy() {}
@@ -35,13 +36,14 @@ public final class AbortPolicy {
                 .map(AbortReason.Delays::new);
     }
 
-    /// A new DC does not wait for the operations of the former one, and may use another scheduler.
+    /// Returns whether the DC is unchanged. A new one does not wait for the former's operations, and may use another scheduler.
     static boolean hasSameDc(Snapshot before, Snapshot now) {
         return CibValues.coordinator(now.document())
                 .equals(CibValues.coordinator(before.document()));
     }
 
-    /// Whether the host is the DC, and may still wait for a `migrate_to` whose record it has erased when another host joined.
+    /// Returns whether the host is the DC, and may still wait for a `migrate_to` whose record it has erased when another host
+    /// joined.
     public static boolean mayBeHiddenOn(NodeName host, String resource, Element document) {
         return CibValues.coordinator(document).filter(host::equals).isPresent()
                 && HiddenOperation.isPossible(
@@ -67,7 +69,7 @@ public final class AbortPolicy {
                 || Drain.cancelled(document, source).contains(primitive);
     }
 
-    /// The migrations whose `migrate_to` is running, in the order of the document.
+    /// Returns the migrations whose `migrate_to` is running, in the order of the CIB.
     public static List<RunningMigration> candidates(Snapshot cluster) {
         return OperationHistories.of(cluster.document()).migrations().stream()
                 .filter(it -> it.isDeparture() && it.isPending())

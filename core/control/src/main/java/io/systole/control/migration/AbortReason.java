@@ -5,7 +5,7 @@ import io.systole.scheduler.migrationhistory.UrgentWork;
 import java.time.Duration;
 import java.util.Locale;
 
-/// Why a running migration is aborted.
+/// The reason why `systoled` aborts a running live migration.
 public sealed interface AbortReason {
     record Cancelled() implements AbortReason {}
 
@@ -17,7 +17,7 @@ public sealed interface AbortReason {
 
     record OutOfTime(Duration timeout) implements AbortReason {}
 
-    /// Only a reason that lies in the migration itself counts as a failed attempt.
+    /// Returns the report for the scheduler. Only a reason that lies in the migration itself counts as a failed attempt.
     default MigrationReport report(String key) {
         return switch (this) {
             case Cancelled _ -> new MigrationReport.Aborted(key, describe());
@@ -27,7 +27,7 @@ public sealed interface AbortReason {
         };
     }
 
-    /// As part of a sentence.
+    /// Returns the reason as a clause.
     default String describe() {
         return switch (this) {
             case Cancelled() -> "it was cancelled";

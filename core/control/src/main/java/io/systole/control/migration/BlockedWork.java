@@ -16,11 +16,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Follows the [UrgentWork] that a running migration keeps the controller from beginning.
+/// Tracks the [UrgentWork], such as a fencing or a recovery, that Pacemaker's controller can't begin while a migration runs.
 final class BlockedWork {
     private final Snapshot before;
 
-    /// What has been due ever since the migration began, and so may be part of its transition.
+    /// The work that has been due ever since the migration began, and so may be part of its transition.
     private final Set<UrgentWork> planned;
 
     private Snapshot now;
@@ -39,7 +39,7 @@ final class BlockedWork {
         planned.retainAll(plannedIn(now));
     }
 
-    /// What has become due since the migration began.
+    /// Returns the work that has become due since the migration began.
     List<UrgentWork> unplanned() {
         return due.stream()
                 .map(Schedule.DueWork::work)
@@ -47,8 +47,8 @@ final class BlockedWork {
                 .toList();
     }
 
-    /// The recoveries that could begin while nothing but migrations runs. If that lasts, their transition has been aborted. One that
-    /// needs a migration does not count, unless a fencing has come in between.
+    /// Returns the recoveries that could begin while only migrations run. If that lasts, their transition has been aborted. One
+    /// that needs a migration does not count, unless a fencing has come in between.
     List<UrgentWork> stalled() {
         if (due.isEmpty()
                 || !due.stream().allMatch(it -> it.work() instanceof UrgentWork.Recovery)
@@ -70,7 +70,7 @@ final class BlockedWork {
         };
     }
 
-    /// An operator has just added or enabled it. Or it only seems to be down, after a clean-up.
+    /// Returns whether an operator has just added or enabled the resource, or it only seems to be down after a clean-up.
     private boolean isByOperator(String resource) {
         var histories = OperationHistories.of(now.document());
         return before.observe().primitives().stream()

@@ -6,10 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// Helps one migration of a busy guest to end, and finds out early if it can't.
+/// Makes the live migration of a busy guest converge, and detects early if it can't.
 ///
-/// Each pass that hardly shrinks the [RemainingMemoryTrend] doubles the allowed pause, up to `migration-max-pause`. QEMU meanwhile raises its
-/// throttle. The attempt is given up only when neither can grow and the backlog has stalled. Otherwise it may run to its timeout.
+/// Each pass that hardly shrinks the [RemainingMemoryTrend] doubles the allowed pause, up to `migration-max-pause`. QEMU
+/// meanwhile raises its throttle. The attempt is given up only when neither can grow and the backlog has stalled. Otherwise it
+/// may run to its timeout.
 final class ConvergenceController {
     /// QEMU's default.
     private static final Duration FIRST_PAUSE = Duration.ofMillis(300);
@@ -21,13 +22,13 @@ final class ConvergenceController {
     private Duration allowed = FIRST_PAUSE;
     private Duration wanted;
 
-    /// @param limit zero switches the steering off
+    /// @param limit the longest pause; zero switches this controller off
     ConvergenceController(Duration limit) {
         this.limit = limit;
         this.wanted = limit.isZero() ? allowed : capped(allowed);
     }
 
-    /// The pause to allow from now on, until [#allowed] confirms it.
+    /// Returns a new pause to allow, if any. It is returned again until [#allowed] confirms it.
     Optional<Duration> update(Hypervisor.Copying job, Instant now) {
         boolean needsHelp = backlog.add(job, now) && !backlog.shrinksQuickly();
         if (limit.isZero()) return Optional.empty();
@@ -42,12 +43,12 @@ final class ConvergenceController {
         return Collections.min(List.of(pause, limit));
     }
 
-    /// The hypervisor has accepted this pause.
+    /// Records that the hypervisor has accepted this pause.
     void allowed(Duration pause) {
         allowed = pause;
     }
 
-    /// Whether the migration will not end.
+    /// Returns whether the migration will not end.
     boolean isHopeless(Hypervisor.Copying job, Instant now) {
         return !limit.isZero() && backlog.isStalled(now) && job.pause().compareTo(limit) > 0;
     }

@@ -2,20 +2,20 @@ package io.systole.control.migration;
 
 import java.util.List;
 
-/// What is known of the checks of an online host.
+/// The latest migration precheck results of an online host, and how current they are.
 public sealed interface HostPrecheckStatus {
-    /// The latest ones.
+    /// Returns the latest results.
     List<PrecheckResult> results();
 
     record Current(List<PrecheckResult> results) implements HostPrecheckStatus {}
 
-    /// It was asked to check again, and has not answered yet.
+    /// New prechecks were requested, and the host has not answered yet.
     record Late(List<PrecheckResult> results) implements HostPrecheckStatus {}
 
-    /// The request to check again could not be sent.
+    /// The request for new prechecks could not be sent.
     record NotAsked(List<PrecheckResult> results, String error) implements HostPrecheckStatus {}
 
-    /// Its `systoled` has ended so recently that this may be a restart.
+    /// The host's `systoled` has ended so recently that this may be a restart.
     record Restarting(List<PrecheckResult> results) implements HostPrecheckStatus {}
 
     record Ended(List<PrecheckResult> results) implements HostPrecheckStatus {}

@@ -6,9 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// libvirt or Xen on one host. A method may take seconds, but never waits for a migration.
+/// Queries and controls the live migrations in libvirt or Xen on one host. A method may take seconds, but never waits for a
+/// migration.
 public interface Hypervisor {
-    /// @param parameters those of its agent on this host
+    /// A VM resource.
+    ///
+    /// @param parameters the parameters of its agent on this host
     record Guest(String resource, Map<String, String> parameters) {
         public boolean isXen() {
             return !parameters.containsKey("config");
@@ -19,7 +22,7 @@ public interface Hypervisor {
             return uri.isEmpty() ? "qemu:///system" : uri;
         }
 
-        /// The path of its domain XML, or of its file for `xl create`.
+        /// Returns the path of the domain XML, or of the file for `xl create`.
         public Optional<String> definition() {
             return Stream.of("config", "xmfile")
                     .filter(parameters::containsKey)
@@ -28,21 +31,21 @@ public interface Hypervisor {
         }
     }
 
-    /// What is known of the outgoing migration of a guest.
+    /// The state of a guest's outgoing migration.
     sealed interface Job {}
 
-    /// Its memory is being copied.
+    /// The guest's memory is being copied.
     ///
     /// @param remaining the bytes that are known to be left
     /// @param sent      the bytes that have been sent
-    /// @param pause     how long the guest would stand still if the migration ended now
+    /// @param pause     how long the guest would be paused if the migration ended now
     record Copying(MigrationProgress progress, long remaining, long sent, Duration pause)
             implements Job {
         boolean isFirstPass() {
             return progress.round().isEmpty();
         }
 
-        /// The bytes that were left when QEMU last looked for changed pages. `remaining` falls to zero between two looks.
+        /// Returns the bytes that were left at QEMU's last scan for dirty pages. `remaining` falls to zero between two scans.
         long backlog() {
             return Math.max(remaining, pause.toMillis() * progress.rate().orElse(0) / 1000);
         }
@@ -51,7 +54,7 @@ public interface Hypervisor {
     /// Nothing is being copied, or this kind of hypervisor reports no progress.
     record Idle() implements Job {}
 
-    /// The hypervisor could not be asked. That is normal for some seconds at the end of a migration.
+    /// The hypervisor could not be queried. That is normal for some seconds at the end of a migration.
     ///
     /// @param isGuestGone it has answered that the guest does not run here
     record Unknown(String cause, boolean isGuestGone) implements Job {
@@ -60,13 +63,14 @@ public interface Hypervisor {
         }
     }
 
-    /// The answer to a command.
+    /// The hypervisor's reply to a command.
     sealed interface Reply {}
 
     record Accepted() implements Reply {}
 
     record Refused(String cause) implements Reply {}
 
+    /// Returns the state of the guest's outgoing migration.
     Job job(Guest guest);
 
     /// Lets the running migration end with a pause of this length.
@@ -75,9 +79,9 @@ public interface Hypervisor {
     /// Makes the running migration fail. The guest keeps running here.
     Reply abort(Guest guest);
 
-    /// How long a guest that has arrived here stood still.
+    /// Returns how long a guest that has arrived here was paused.
     Optional<Duration> lastPause(Guest guest);
 
-    /// Why the last migration of a guest from here has failed.
+    /// Returns why the last migration of a guest from here has failed.
     Optional<String> lastError(Guest guest);
 }

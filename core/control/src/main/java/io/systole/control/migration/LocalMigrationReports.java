@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// The reports of this host. Each change of their attribute ends the running transition, so it is written only with news.
+/// Publishes this host's [MigrationReport]s in a node attribute. Each write ends the running transition, so it writes only news.
 final class LocalMigrationReports {
     private final Predicate<String> writer;
     private final Map<String, MigrationReport> published = new LinkedHashMap<>();
@@ -34,7 +34,7 @@ final class LocalMigrationReports {
         earlier.forEach(it -> published.put(it.key(), it));
     }
 
-    /// Notes which errors outlast their entries. To be called before [#retain].
+    /// Records which errors must outlast their history entries. Call this before [#retain].
     ///
     /// @param own the migrations that this host has recorded
     void follow(OperationHistories histories, List<RecordedMigration> own) {
@@ -69,7 +69,7 @@ final class LocalMigrationReports {
         deferred.clear();
     }
 
-    /// Only the history needs the pauses, and it has the earlier ones.
+    /// Writes the attribute. Earlier pauses are dropped: only the history needs them, and it has them already.
     private void write(List<MigrationReport> news) {
         var all = new LinkedHashMap<>(published);
         all.values().removeIf(MigrationReport.Paused.class::isInstance);

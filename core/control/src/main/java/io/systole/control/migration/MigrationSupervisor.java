@@ -23,7 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Follows the migrations of one host through a series of documents. To be used by one thread.
+/// Supervises the live migrations of one host for `systoled`: tracks their progress, makes them converge or aborts them, and
+/// reports their results. Not thread-safe.
 public final class MigrationSupervisor {
     /// How long an abort counts towards the limit in [AbortPolicy].
     private static final Duration MEMORY = Duration.ofHours(1);
@@ -52,25 +53,25 @@ public final class MigrationSupervisor {
         this.log = log;
     }
 
-    /// To be called every second while the document is up to date.
+    /// Updates all running migrations. Call this every second while the CIB is up to date.
     ///
     /// @return the progress of the VMs that are leaving, as far as the hypervisor reports it
     public Map<String, MigrationProgress> update(Snapshot now) {
         if (last == null || last.document() != now.document()) follow(now);
-        // Queued migrations would have to wait for the longest running one.
+        // A write ends the transition, so queued migrations would wait for the longest running one.
         else if (!isAnyMigrating) reports.publishDeferred();
         var progress = new TreeMap<String, MigrationProgress>();
-        for (OutgoingMigration departure : departures.values())
-            departure.update(now.now()).ifPresent(it -> progress.put(departure.resource(), it));
+        for (OutgoingMigration outgoing : departures.values())
+            outgoing.update(now.now()).ifPresent(it -> progress.put(outgoing.resource(), it));
         return progress;
     }
 
-    /// Why the hypervisor can't be asked about a running migration, as of the last update.
+    /// Returns why the hypervisor can't be queried about a running migration, as of the last update.
     public Optional<String> problem() {
         return departures.values().stream().flatMap(it -> it.problem().stream()).findFirst();
     }
 
-    /// Whether time alone may give it something to do.
+    /// Returns whether [#update] may have work to do even if the CIB does not change.
     public boolean isBusy() {
         return !departures.isEmpty() || reports.hasDeferred();
     }

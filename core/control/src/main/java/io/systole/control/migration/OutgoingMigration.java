@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Supervises one `migrate_to` that runs on this host.
+/// Supervises one `migrate_to` that runs on this host, for [MigrationSupervisor]: raises its allowed pause, or aborts it.
 final class OutgoingMigration {
     /// A migration that is about to end may delay urgent work for so long.
     private static final Duration GRACE = Duration.ofSeconds(2);
@@ -43,13 +43,13 @@ final class OutgoingMigration {
 
     private boolean mayAbort;
 
-    /// Also true if only a deadline of its host forbids other aborts.
+    /// Unlike `mayAbort`, this is also true if only a deadline of the host forbids other aborts.
     private boolean mayEndAtTimeout;
 
-    /// A shutdown of its host may shorten it.
+    /// A shutdown of the host may shorten the timeout.
     private Duration timeout;
 
-    /// Calls for an abort only if nothing changes for some time.
+    /// A reason that leads to an abort only if nothing changes for some time.
     private Optional<AbortReason> stall = Optional.empty();
 
     private Instant changedAt;
@@ -86,15 +86,15 @@ final class OutgoingMigration {
         return migration.resource();
     }
 
-    /// The work for which it has been aborted.
+    /// Returns the urgent work for which the migration has been aborted, if any.
     Optional<UrgentWork> yieldedTo() {
         return aborted.orElse(null) instanceof AbortReason.Delays(var work)
                 ? Optional.of(work)
                 : Optional.empty();
     }
 
-    /// Whenever a host joins, the DC rewrites its own history, which erases the record of a running operation. It still waits for
-    /// the result, and plans nothing meanwhile.
+    /// Returns whether the migration may be running without a record. Whenever a host joins, the DC rewrites its own history,
+    /// which erases the record of a running operation. It still waits for the result, and plans nothing meanwhile.
     boolean isHidden(Snapshot now) {
         return AbortPolicy.hasSameDc(before, now)
                 && AbortPolicy.mayBeHiddenOn(migration.source(), resource(), now.document());
@@ -162,7 +162,7 @@ final class OutgoingMigration {
         };
     }
 
-    /// Why the hypervisor has not answered for longer than is usual.
+    /// Returns why the hypervisor has not answered, if that has lasted longer than usual.
     Optional<String> problem() {
         return problem;
     }
@@ -198,8 +198,8 @@ final class OutgoingMigration {
         return isLate ? Optional.of(new AbortReason.OutOfTime(timeout)) : Optional.empty();
     }
 
-    /// The report comes first, so that the scheduler has it with the result. A refusal is tried again: the agent may not have
-    /// begun to copy yet.
+    /// Publishes the report before it aborts, so that the scheduler has it with the result. A refusal is retried, because the
+    /// agent may not have begun to copy yet.
     private void abort(AbortReason reason) {
         reports.publish(reason.report(key));
         switch (hypervisor.abort(guest)) {
@@ -215,7 +215,7 @@ final class OutgoingMigration {
         }
     }
 
-    /// Whether the result of the operation is due to an abort.
+    /// Returns whether the result of the operation is due to an abort.
     boolean wasAborted() {
         return aborted.isPresent();
     }

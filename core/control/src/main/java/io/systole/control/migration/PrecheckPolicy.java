@@ -30,11 +30,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Decides what a host checks before migrations, and which results of all hosts are problems.
+/// Decides which VMs a host prechecks for migrations, and derives the problems from the results of all hosts.
 public final class PrecheckPolicy {
     private PrecheckPolicy() {}
 
-    /// The resources whose migrations are checked. Other agents have a parameter `config`, too.
+    /// Returns the libvirt and Xen VMs that are not cloned. The agent decides, because others have a parameter `config`, too.
     public static Set<String> vms(Cib cib) {
         return cib.configuration().resources().stream()
                 .flatMap(PrecheckPolicy::singlePrimitives)
@@ -53,12 +53,12 @@ public final class PrecheckPolicy {
         };
     }
 
-    /// The VMs that name a definition.
+    /// Returns the VMs that name a definition file.
     public static List<Hypervisor.Guest> defined(Snapshot cluster, NodeName host) {
         return guests(cluster, host, _ -> true);
     }
 
-    /// Those of them that run, and may migrate live.
+    /// Returns the VMs that name a definition file, run, and may migrate live.
     public static List<Hypervisor.Guest> guests(Snapshot cluster, NodeName host) {
         return guests(cluster, host, it -> it.migratable() && !it.nodes().isEmpty());
     }
@@ -74,7 +74,7 @@ public final class PrecheckPolicy {
                 .toList();
     }
 
-    /// Those of the VMs whose files must be on the host now. Storage or a bridge that the cluster starts with the VM would look
+    /// Selects the VMs whose files must be on the host now. Storage or a bridge that the cluster starts with the VM would look
     /// missing.
     public static List<Hypervisor.Guest> checkable(
             List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
@@ -97,7 +97,7 @@ public final class PrecheckPolicy {
                 .toList();
     }
 
-    /// Those of the VMs that run on the host. Only their connections start there.
+    /// Selects the VMs that run on the host. Only their migration connections start there.
     public static List<Hypervisor.Guest> local(
             List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
         Set<String> here =
@@ -108,10 +108,10 @@ public final class PrecheckPolicy {
         return guests.stream().filter(it -> here.contains(it.resource())).toList();
     }
 
-    public static List<MissedPrecheck> missed(Map<NodeName, HostPrecheckStatus> answers) {
+    public static List<MissedPrecheck> missed(Map<NodeName, HostPrecheckStatus> statuses) {
         var missed = new ArrayList<MissedPrecheck>();
-        answers.forEach((host, answer) -> {
-            switch (answer) {
+        statuses.forEach((host, status) -> {
+            switch (status) {
                 case HostPrecheckStatus.Current _ -> {}
                 case HostPrecheckStatus.Late _ ->
                         missed.add(MissedPrecheck.of(Reason.LATE, host, ""));
@@ -124,12 +124,12 @@ public final class PrecheckPolicy {
                 case HostPrecheckStatus.Missing _ ->
                         missed.add(MissedPrecheck.of(Reason.NO_REPORT, host, ""));
             }
-            missed.addAll(missed(host, answer.results()));
+            missed.addAll(missed(host, status.results()));
         });
         return missed;
     }
 
-    /// Those that the host has reported itself.
+    /// Returns the missed prechecks that the host has reported itself.
     public static List<MissedPrecheck> missed(NodeName host, List<PrecheckResult> results) {
         var vms = new LinkedHashMap<MissedPrecheck, List<String>>();
         for (PrecheckResult result : results)
@@ -203,8 +203,8 @@ public final class PrecheckPolicy {
             case PrecheckResult.Unreachable(var vm, var target, var error) ->
                     Optional.of(new MigrationProblem(vm, target, Kind.UNREACHABLE, error))
                             .filter(_ -> isSource);
-            // What the guest runs without, it doesn't need: a bridge may be isolated on purpose,
-            // and a disk may have been detached.
+            // A guest does not need what its own host lacks, too: a bridge may be isolated on
+            // purpose, and a disk may have been detached.
             case PrecheckResult.Lacks(var vm, var kind, var subject) ->
                     Optional.of(new MigrationProblem(vm, host, kind, subject))
                             .filter(_ ->

@@ -6,7 +6,7 @@ import io.systole.control.report.VmFinding;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
-/// One line of what a host reports about a VM.
+/// One result of a host's migration prechecks for a VM, which is one line of the host's report.
 public sealed interface PrecheckResult {
     String resource();
 
@@ -24,10 +24,10 @@ public sealed interface PrecheckResult {
 
     record Unreachable(String resource, NodeName target, String error) implements PrecheckResult {}
 
-    /// The host could not make a check.
+    /// The host could not run a precheck.
     ///
     /// @param resource [#ALL] if it may concern any VM
-    /// @param target   of a connection
+    /// @param target   the other host, if a connection was to be tested
     record Unchecked(
             String resource, MissedPrecheck.Reason reason, Optional<NodeName> target, String detail)
             implements PrecheckResult {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Follows the memory that a migration has yet to send after its first pass, and finds out whether that still shrinks.
+/// Tracks the memory that a live migration has yet to send after its first pass, and detects whether that still shrinks.
 ///
 /// QEMU's rounds are no measure for that: since 9.2 it also counts one every 5 s when it may throttle. So a pass is over when as
 /// much has been sent as was left at any time during it.
@@ -50,13 +50,13 @@ final class RemainingMemoryTrend {
         } else passesSinceLowest++;
     }
 
-    /// The conditions have changed, so the passes so far prove nothing.
+    /// Restarts the detection of a stall, because the conditions have changed.
     void restart(Instant now) {
         passesSinceLowest = 0;
         lowestAt = now;
     }
 
-    /// Whether the last pass has gained a tenth. True as long as that is unknown.
+    /// Returns whether the last pass has gained a tenth. True as long as that is unknown.
     boolean shrinksQuickly() {
         return ratio < CLEARLY_SMALLER;
     }

@@ -25,7 +25,7 @@ import java.util.Optional;
 public final class VmFindings {
     private VmFindings() {}
 
-    /// The worst first.
+    /// Returns all findings, the worst first.
     public static List<VmFinding> of(Snapshot cluster) {
         Element document = cluster.document();
         var found = new ArrayList<>(cluster.reports().prechecks().findings());
@@ -89,7 +89,7 @@ public final class VmFindings {
         return List.copyOf(found);
     }
 
-    /// Present if all hosts but the VM's own lack something.
+    /// Returns a finding if all online hosts but the VM's own lack something that it needs.
     private static Optional<VmFinding> withoutHost(
             String vm,
             Optional<NodeName> home,

@@ -1,5 +1,5 @@
-/// Supervises the running migrations of a host: makes busy guests converge, aborts a migration that delays a fencing or a
-/// recovery, and reports what the agents don't.
+/// Prechecks and supervises the live migrations of a host: makes busy guests converge, aborts a migration that delays a fencing
+/// or a recovery, and reports what the resource agents don't.
 @NullMarked
 package io.systole.control.migration;
 

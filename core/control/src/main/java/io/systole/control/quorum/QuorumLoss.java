@@ -12,12 +12,12 @@ public enum QuorumLoss {
     /// SBD without a disk resets them, whatever the option says.
     RESET;
 
-    /// Whether SBD resets the host that is left although it has the quorum, as it does with `two_node`.
+    /// Returns whether SBD resets the host that is left although it has the quorum, as it does with `two_node`.
     public boolean resetsDespiteQuorum(Votes left) {
         return this == RESET && left.isTwoNode() && left.hosts().size() == 1;
     }
 
-    /// `demote` stops all that is not promotable, and so all VMs.
+    /// Parses the option's value. `demote` counts as [#STOP], because it stops all that is not promotable, and so all VMs.
     public static QuorumLoss named(String option) {
         return switch (option.toLowerCase(Locale.ROOT)) {
             case "freeze" -> FREEZE;

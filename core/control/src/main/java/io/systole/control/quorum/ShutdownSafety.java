@@ -4,7 +4,7 @@ import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 
-/// Whether the cluster can do without the votes of a host.
+/// The verdict on whether the cluster keeps its quorum if a host is shut down.
 public sealed interface ShutdownSafety {
 
     /// @param waitsForAll the other hosts would not regain the quorum after a restart, while this one is off
@@ -14,7 +14,7 @@ public sealed interface ShutdownSafety {
     /// @param left   the votes without them all
     record CostsQuorum(List<NodeName> others, int left, int needed, QuorumLoss then)
             implements ShutdownSafety {
-        /// The votes would suffice for Corosync, but not for SBD.
+        /// Returns whether the votes would suffice for Corosync, but not for SBD.
         public boolean isOnlyForSbd() {
             return left >= needed;
         }

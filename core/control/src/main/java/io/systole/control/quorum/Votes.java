@@ -4,7 +4,7 @@ import io.systole.model.NodeName;
 import java.util.Collection;
 import java.util.List;
 
-/// Corosync's count of votes.
+/// The quorum votes of a cluster, as Corosync reports them.
 ///
 /// @param hosts      the present members, whether or not Pacemaker runs there
 /// @param device     the votes of the quorum device; 0 without one
@@ -27,12 +27,12 @@ public record Votes(
         hosts = List.copyOf(hosts);
     }
 
-    /// Whether no vote is missing, and none depends on a quorum device.
+    /// Returns whether no vote is missing, and none depends on a quorum device.
     public boolean areAllFromMembers() {
         return device == 0 && expected == hosts.stream().mapToInt(Voter::votes).sum();
     }
 
-    /// A vote for each host, and `two_node` for two hosts.
+    /// Returns a configuration with one vote for each host, and `two_node` for two hosts.
     public static Votes oneEach(List<NodeName> members, int configured) {
         return new Votes(
                 members.stream().map(host -> new Voter(host, 1, false)).toList(),
@@ -57,7 +57,7 @@ public record Votes(
                 tieBreaker);
     }
 
-    /// The device counts only if each host has its vote, because each host counts for itself.
+    /// Returns the present votes. The device counts only if each host has its vote, because each host counts for itself.
     public int total() {
         boolean hasDevice = !hosts.isEmpty() && hosts.stream().allMatch(Voter::hasDevice);
         return hosts.stream().mapToInt(Voter::votes).sum() + (hasDevice ? device : 0);
@@ -71,7 +71,7 @@ public record Votes(
         return total() >= needed;
     }
 
-    /// Whether the figures leave it open if this is a quorum.
+    /// Returns whether exactly half of the votes are present, so that the tie breaker decides.
     public boolean isTie() {
         return tieBreaker && !isQuorum() && 2 * total() == expected;
     }

@@ -1,4 +1,4 @@
-/// The votes of the hosts, and whether the quorum holds without some of them.
+/// Models Corosync's votes, and decides whether the quorum holds without some hosts.
 @NullMarked
 package io.systole.control.quorum;
 

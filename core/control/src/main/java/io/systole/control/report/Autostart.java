@@ -3,7 +3,7 @@ package io.systole.control.report;
 import io.systole.model.Commands;
 import io.systole.model.NodeName;
 
-/// A host starts a VM by itself when it boots.
+/// A precheck finding: a host starts a VM at boot, outside the cluster's control.
 ///
 /// @param file the link or definition that makes it do so
 public record Autostart(String resource, NodeName host, String file) {
@@ -17,7 +17,7 @@ public record Autostart(String resource, NodeName host, String file) {
                 .formatted(host, resource, isXen() ? "xendomains" : "libvirt's autostart");
     }
 
-    /// To be run on the host.
+    /// Returns the command that disables the autostart, to be run on the host.
     public String command() {
         return isXen()
                 ? "systemctl disable xendomains"

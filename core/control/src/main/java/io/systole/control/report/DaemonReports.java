@@ -4,7 +4,7 @@ import io.systole.control.quorum.Votes;
 import java.util.List;
 import java.util.Optional;
 
-/// What Corosync, the fencer and the hosts' `systoled` report, and the CIB does not show.
+/// The reports of Corosync, the fencer and the hosts' `systoled`: the state of a cluster that the CIB does not show.
 ///
 /// @param fenceHistory the latest first
 public record DaemonReports(

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the hosts have found out about themselves.
+/// The combined results of all hosts' migration prechecks, with their boot ids and schedulers.
 ///
 /// @param boots an id that changes with each boot, by the name of each host whose `systoled` runs or restarts
 /// @param schedulers the hosts whose scheduler has reported that it is Systole
-/// @param missed the checks whose problems would not be known
+/// @param missed the prechecks that have not run, so that problems may be unknown
 public record HostPrechecks(
         List<MigrationProblem> problems,
         Map<String, String> boots,
@@ -18,10 +18,10 @@ public record HostPrechecks(
         List<MissedPrecheck> missed,
         List<Autostart> autostarts,
         List<VmFinding> findings) {
-    /// Of a document without a cluster.
+    /// The value for a CIB without a live cluster.
     public static final HostPrechecks NONE = new HostPrechecks(List.of(), Map.of(), List.of());
 
-    /// All checks have run.
+    /// Creates a result in which no precheck was missed.
     public HostPrechecks(
             List<MigrationProblem> problems, Map<String, String> boots, List<NodeName> schedulers) {
         this(problems, boots, schedulers, List.of(), List.of(), List.of());
@@ -43,7 +43,7 @@ public record HostPrechecks(
         return Optional.ofNullable(boots.get(host.value()));
     }
 
-    /// The same findings, after a request for new ones has failed.
+    /// Returns the same results, with the note that a request for new ones has failed.
     public HostPrechecks notRepeated(String error) {
         var all = new ArrayList<>(missed);
         for (String host : boots.keySet())
@@ -51,7 +51,7 @@ public record HostPrechecks(
         return new HostPrechecks(problems, boots, schedulers, all, autostarts, findings);
     }
 
-    /// Whether its `systoled` has just ended.
+    /// Returns whether the host's `systoled` has just ended.
     public boolean isRestarting(NodeName host) {
         return missed.contains(MissedPrecheck.of(MissedPrecheck.Reason.RESTARTING, host, ""));
     }

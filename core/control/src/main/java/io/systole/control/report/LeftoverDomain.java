@@ -3,7 +3,7 @@ package io.systole.control.report;
 import io.systole.model.NodeName;
 import java.util.List;
 
-/// What a failed migration has left in the hypervisor of a host, unseen by the cluster.
+/// A domain that a failed migration has left in a hypervisor, or a paused guest, which the cluster does not see.
 ///
 /// @param what    what is found, as a sentence
 /// @param remedy  what helps; it leads up to the command, and has no full stop
@@ -12,11 +12,11 @@ public record LeftoverDomain(
     public enum Kind {
         /// A second domain of the VM.
         LEFTOVER,
-        /// The VM itself stands still.
+        /// The VM itself is suspended or paused.
         SUSPENDED
     }
 
-    /// Those of a resource, or on a host.
+    /// Selects the leftovers of the resource, or on the host, with this name.
     public static List<LeftoverDomain> about(String name, List<LeftoverDomain> all) {
         return all.stream().filter(it -> it.resource.equals(name) || it.host.isSame(name)).toList();
     }

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What a host has measured, as means over about half an hour. It travels as a private attribute:
-/// `TIME MINUTES CORES MIB OTHER-CORES OTHER-MIB|web CORES MIB MINUTES|…`.
+/// The CPU and memory load that a host has measured, as means over about half an hour. It is published as a private node
+/// attribute: `TIME MINUTES CORES MIB OTHER-CORES OTHER-MIB|web CORES MIB MINUTES|…`.
 ///
 /// @param minutes how long the host has been measuring
 /// @param other   what the host uses besides these VMs
@@ -22,10 +22,10 @@ public record LoadReport(
             new ReportType<>(
                     "systole-load", Duration.ofMinutes(3), LoadReport::parse, LoadReport::at);
 
-    /// With a sample each minute, every second one is published: a minute before the last would be too old.
+    /// With a sample each minute, every second one is published. A longer interval would let the report expire.
     private static final Duration RENEWAL_AGE = Duration.ofSeconds(90);
 
-    /// Of the host's capacity. It is well below the least gain for which a VM is moved.
+    /// The change worth publishing, as a share of the host's capacity. It is well below the least gain for which a VM is moved.
     private static final double NOTABLE_CHANGE = 0.02;
 
     private static final String AMOUNT = "\\d{1,6}(\\.\\d{1,3})? \\d{1,12}";
@@ -67,7 +67,8 @@ public record LoadReport(
         return TYPE.withAge(host, this, now).current().isPresent();
     }
 
-    /// Whether readers can do without the newer report of the same host.
+    /// Returns whether this report is so recent, and so close to the newer one of the same host, that the newer need not be
+    /// published.
     public boolean standsFor(LoadReport newer) {
         if (Duration.between(at, newer.at).abs().compareTo(RENEWAL_AGE) > 0
                 || newer.minutes < minutes
@@ -100,7 +101,7 @@ public record LoadReport(
                                 ""));
     }
 
-    /// Empty if any part is malformed: half a report would make its host look idle.
+    /// Parses a report. Returns nothing if any part is malformed, because half a report would make its host look idle.
     public static Optional<LoadReport> parse(NodeName host, String text) {
         List<String> parts = List.of(text.split("\\|", -1));
         if (!HEAD.matcher(parts.getFirst()).matches()

@@ -4,7 +4,7 @@ import io.systole.cib.status.HostFact;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
-/// What a check has found against migrating a VM to a host.
+/// A problem that a precheck has found for migrating a VM to a host, such as a missing disk or bridge.
 ///
 /// @param subject the file, bridge, name or error
 public record MigrationProblem(String resource, NodeName host, Kind kind, String subject) {
@@ -25,12 +25,12 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                 fact.resource(), host, Kind.valueOf(fact.defect().name()), fact.subject());
     }
 
-    /// Whether the migration is certain to fail or to do harm.
+    /// Returns whether the migration is certain to fail or to do harm.
     public boolean blocks() {
         return asFact().isPresent();
     }
 
-    /// Present if it blocks.
+    /// Returns the host fact for the scheduler, if the problem blocks the migration.
     public Optional<HostFact.Unfit> asFact() {
         return switch (kind) {
             case DEFINITION_MISSING,
@@ -68,7 +68,7 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                         });
     }
 
-    /// What would happen, and what to do.
+    /// Returns what would happen, and what to do.
     public String advice() {
         return switch (kind) {
             case DEFINITION_MISSING, OTHER_NAME ->

@@ -2,7 +2,7 @@ package io.systole.control.report;
 
 import java.util.OptionalLong;
 
-/// How far a live migration is, as its hypervisor reports it.
+/// The progress of a running live migration, as its hypervisor reports it.
 ///
 /// @param share    how much of the memory is copied, from 0 to 1
 /// @param rate     in bytes per second
@@ -15,7 +15,7 @@ public record MigrationProgress(
         OptionalLong left,
         OptionalLong round,
         OptionalLong throttle) {
-    /// During the first pass.
+    /// Creates the progress of a migration in its first pass.
     public MigrationProgress(double share, OptionalLong rate, OptionalLong left) {
         this(share, rate, left, OptionalLong.empty(), OptionalLong.empty());
     }

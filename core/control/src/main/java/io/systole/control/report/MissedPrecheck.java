@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A check before migrations that has not run, or not just now. It warns, and never refuses.
+/// A migration precheck that has not run, or whose result is not current. It causes a warning, never a refusal.
 ///
-/// @param host      that should have run it; empty for all
+/// @param host      the host that should have run it; empty for all
 /// @param resources empty for all VMs
-/// @param target    of a connection
+/// @param target    the other host, if a connection was to be tested
 /// @param detail    the error, if there is one
 public record MissedPrecheck(
         Reason reason,
@@ -37,14 +37,14 @@ public record MissedPrecheck(
         CONNECTION_PENDING
     }
 
-    /// What all hosts have missed for one reason.
+    /// The warning about all prechecks that were missed for one reason.
     public record Warning(Reason reason, String sentence, String advice) {}
 
     public static MissedPrecheck of(Reason reason, NodeName host, String detail) {
         return new MissedPrecheck(reason, Optional.of(host), List.of(), Optional.empty(), detail);
     }
 
-    /// The source counts, too: the target's findings are compared with its own.
+    /// Returns whether this affects a migration. The source counts, too, because the target's results are compared with its own.
     public boolean concerns(String vm, NodeName from, NodeName to) {
         boolean isOnTheWay =
                 target.isPresent()
@@ -57,7 +57,7 @@ public record MissedPrecheck(
         return new MissedPrecheck(reason, host, vms, target, detail);
     }
 
-    /// One for each reason and error, but only a few.
+    /// Returns a warning for each reason and error. Those beyond a limit are only counted.
     public static List<Warning> warnings(List<MissedPrecheck> missed) {
         var alike =
                 missed.stream()

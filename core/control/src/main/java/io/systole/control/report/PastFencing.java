@@ -4,14 +4,14 @@ import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A host was fenced, or should have been.
+/// An entry of the fencing history: a successful or failed attempt to fence a host.
 ///
 /// @param by     the host that did it; none if an operator has only confirmed that the host is off
 /// @param at     when it ended
-/// @param worked else the host may still be running
+/// @param worked if false, the host may still be running
 public record PastFencing(
         NodeName host, FenceAction action, Optional<NodeName> by, Instant at, boolean worked) {
-    /// Whether it shows that the host can be fenced.
+    /// Returns whether it shows that the host can be fenced.
     public boolean isProof() {
         return worked && by.isPresent() && action != FenceAction.ON;
     }

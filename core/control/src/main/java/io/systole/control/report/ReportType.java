@@ -28,7 +28,7 @@ public record ReportType<T>(
                 .orElseGet(() -> new HostReport.Unknown<>(host, "systoled has not reported"));
     }
 
-    /// The clocks of two hosts may differ in either direction.
+    /// Classifies a report by its age. The clocks of two hosts may differ in either direction.
     HostReport<T> withAge(NodeName host, T report, Instant now) {
         Duration age = Duration.between(time.apply(report), now).abs();
         return age.compareTo(maxAge) <= 0

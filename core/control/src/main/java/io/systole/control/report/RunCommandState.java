@@ -3,14 +3,14 @@ package io.systole.control.report;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Whether a command is there to do the work of a maintenance run. It holds a lease outside of the CIB, because each change of the
-/// CIB aborts a transition.
+/// Says whether the command that does the work of a maintenance run is still running. It holds a lease outside the CIB, because
+/// each change of the CIB aborts a transition.
 public enum RunCommandState {
     RUNNING,
     GONE,
     UNKNOWN;
 
-    /// Each renewal is a line in the log of every host.
+    /// How often the lease is renewed. Each renewal is a line in the log of every host.
     public static final Duration RENEWAL = Duration.ofMinutes(1);
 
     private static final Duration LEASE = Duration.ofSeconds(150);

@@ -5,22 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// What the scheduler daemon has to tell the administrator. It keeps each as a transient attribute of the DC, so that
-/// any host can tell it.
+/// A warning of the scheduler daemon for the administrator. It is a transient attribute of the DC, so that any host can show it.
 ///
 /// @param detail the cause, as part of a sentence
 public record SchedulerNotice(Kind kind, String detail) {
-    /// The names of all these attributes begin so.
+    /// The prefix of the names of these attributes.
     public static final String PREFIX = "systole-notice-";
 
     public enum Kind {
-        /// Systole can't read the document.
+        /// Systole can't read the CIB.
         UNREADABLE,
         /// Systole's scheduler fails, or takes too long.
         FAILING,
         /// Pacemaker's own scheduler has no answer either.
         UNDECIDED,
-        /// The check of the plan has left out steps.
+        /// Plan verification has left out steps.
         INCOMPLETE;
 
         public String attribute() {
@@ -28,7 +27,7 @@ public record SchedulerNotice(Kind kind, String detail) {
         }
     }
 
-    /// Those of the present DC: what a former one has left says nothing about now.
+    /// Returns the notices of the present DC. Those that a former DC has left are stale.
     public static List<SchedulerNotice> in(Element document) {
         var pairs =
                 document.children("status")
@@ -45,12 +44,12 @@ public record SchedulerNotice(Kind kind, String detail) {
         return List.copyOf(notices);
     }
 
-    /// Whether Pacemaker's own scheduler decides, whatever the policy.
+    /// Returns whether Pacemaker's own scheduler decides, whatever the policy.
     public boolean isStockDeciding() {
         return kind == Kind.UNREADABLE || kind == Kind.FAILING;
     }
 
-    /// As part of a sentence.
+    /// Returns the notice as a clause.
     public String reason() {
         String lead =
                 switch (kind) {
@@ -68,7 +67,7 @@ public record SchedulerNotice(Kind kind, String detail) {
         return Character.toUpperCase(reason().charAt(0)) + reason().substring(1) + ".";
     }
 
-    /// What follows from it, and what to do.
+    /// Returns the consequence, and what to do.
     public String advice() {
         String report = " Please report it with the archive of `systole report` from the DC.";
         return switch (kind) {

@@ -3,9 +3,9 @@ package io.systole.control.report;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
-/// Something that Systole can't do at present, so that its answers may be incomplete.
+/// A task of `systoled`, or a query, that currently fails, so that Systole's output may be incomplete.
 ///
-/// @param host    whose `systoled` reports it; empty if a query for this answer has failed
+/// @param host    the host whose `systoled` reports it; empty if a query for this output has failed
 /// @param task    one word, such as `history` or `load`
 /// @param problem what does not work, and the cause, as a sentence
 /// @param advice  the next step, as a sentence

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Something because of which a VM may not come back as it was, or can't migrate.
+/// A risk in a VM's definition, storage or state, because of which it may not restart as it was, or can't migrate.
 ///
 /// @param resource [#ALL] if it concerns all VMs of the host
 /// @param host     where it was found; for [Kind#DISK_OUTDATED] and [Kind#NO_HOST] where the VM runs
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record VmFinding(String resource, Optional<NodeName> host, Kind kind, String subject) {
     public static final String ALL = "*";
 
-    /// The worst first. `status` shows those up to [#MEDIUM_CHANGED].
+    /// The kinds, the worst first. `status` shows those up to [#MEDIUM_CHANGED].
     public enum Kind {
         DISK_OUTDATED,
         TPM_VOLATILE,
@@ -39,7 +39,7 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
         UNMANAGED,
         NOT_CHECKED;
 
-        /// Whether the cluster is not protected then.
+        /// Returns whether such a finding leaves the cluster unprotected.
         public boolean isDanger() {
             return compareTo(LIBVIRT_CHANGED) <= 0;
         }
@@ -52,13 +52,13 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
             return this == TPM_VOLATILE || this == STATE_LOCAL || this == STATE_NOT_SAVED;
         }
 
-        /// Whether the next start undoes what was changed.
+        /// Returns whether the next start undoes what was changed.
         public boolean isUnsavedChange() {
             return this == GUEST_CHANGED || this == LIBVIRT_CHANGED || this == MEDIUM_CHANGED;
         }
     }
 
-    /// The findings that differ only in their VM, as one.
+    /// Merges findings that differ only in their VM, for the kinds that many VMs share.
     public static List<VmFinding> merged(List<VmFinding> findings) {
         var alike = new LinkedHashMap<VmFinding, List<String>>();
         for (VmFinding it : findings) {
@@ -87,7 +87,7 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
         return host.map(NodeName::value).orElse("its host");
     }
 
-    /// A sentence without its full stop.
+    /// Returns the finding as a sentence without its full stop.
     public String describe() {
         String template =
                 switch (kind) {
@@ -120,7 +120,7 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
         return template.formatted(resource, where(), subject);
     }
 
-    /// What would happen, and what to do.
+    /// Returns what would happen, and what to do.
     public String advice() {
         String template =
                 switch (kind) {
@@ -159,7 +159,7 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
         return template.formatted(resource, where(), subject);
     }
 
-    /// [#describe] as a sentence.
+    /// Returns [#describe] as a full sentence.
     public String sentence() {
         String text = describe();
         boolean beginsWithName =

@@ -1,4 +1,4 @@
-/// What the hosts and their daemons report beside the CIB: checks, load, fencing history and failed tasks. Values only.
+/// Value types for what the hosts and their daemons report outside the CIB: prechecks, load, fencing history and failed tasks.
 @NullMarked
 package io.systole.control.report;
 

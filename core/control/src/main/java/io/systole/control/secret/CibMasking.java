@@ -16,14 +16,14 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Documents without their secrets, and the way back.
+/// Masks the passwords and other secrets in a CIB, and restores them in a masked CIB that a client sends back.
 public final class CibMasking {
     /// `******` stands for the present value, `******(0.42)` for that of a past configuration.
     private static final Pattern MASK = Pattern.compile("\\*{6}(?:\\((\\d+\\.\\d+)\\))?");
 
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{32}");
 
-    /// What becomes of a masked document that is sent back.
+    /// The result of restoring the secrets in a masked CIB.
     public sealed interface Unmasked {
         record Whole(Element document) implements Unmasked {}
 
@@ -33,8 +33,8 @@ public final class CibMasking {
 
     private CibMasking() {}
 
-    /// The scheduler decides the same for it: the digests of the operations fit the masked parameters wherever they did fit the
-    /// true ones.
+    /// Returns the masked CIB. The scheduler decides the same for it, because the digests of the operations match the masked
+    /// parameters wherever they matched the true ones.
     public static Element of(Element document, Instant now) {
         var secrets = Secrets.of(document);
         Element masked =
@@ -70,9 +70,9 @@ public final class CibMasking {
         return result;
     }
 
-    /// The element `configuration` of a document.
+    /// Returns the masked `configuration` element of a CIB, which may be a past one.
     ///
-    /// @param number of that configuration: a mask names it where the secret is another one at present
+    /// @param number the version of that configuration. A mask includes it if the secret has changed since
     public static Element configuration(Element document, String number, Element present) {
         var secrets = Secrets.of(document, present);
         var now = ConfiguredValues.of(present);
@@ -90,7 +90,7 @@ public final class CibMasking {
 
     /// Puts the true values in place of the masks.
     ///
-    /// @param past finds a document by the number of its configuration
+    /// @param past finds a CIB by the number of its configuration
     public static Unmasked unmasked(
             Element given, Element present, Function<String, Optional<Element>> past) {
         var now = ConfiguredValues.of(present);
@@ -111,12 +111,12 @@ public final class CibMasking {
                                                             past.apply(number)
                                                                     .map(ConfiguredValues::of)
                                                                     .orElse(Map.of()));
-                            String truth = source.get(place);
-                            if (truth != null
+                            String original = source.get(place);
+                            if (original != null
                                     && (value.equals(mask.group())
                                             || value.equals(
-                                                    Secrets.withMaskedParts(truth, mask.group()))))
-                                return truth;
+                                                    Secrets.withMaskedParts(original, mask.group()))))
+                                return original;
                             unknown.add(place.id());
                             return value;
                         });
@@ -125,7 +125,7 @@ public final class CibMasking {
                 : new Unmasked.Unknown(List.copyOf(unknown));
     }
 
-    /// Stars where no secret would be, as in a description.
+    /// Returns whether the asterisks are where no secret would be, as in a description.
     private static boolean isDecoration(String value) {
         return !MASK.matcher(value).matches() && Secrets.withMaskedParts(value, "").equals(value);
     }

@@ -1,11 +1,11 @@
 package io.systole.control.secret;
 
-/// Whether an answer shows secrets.
+/// Selects whether output shows passwords and other secrets, or masks them.
 public enum Disclosure {
     MASKED,
     SHOWN;
 
-    public static Disclosure shownIf(boolean isAskedFor) {
-        return isAskedFor ? SHOWN : MASKED;
+    public static Disclosure shownIf(boolean isRequested) {
+        return isRequested ? SHOWN : MASKED;
     }
 }

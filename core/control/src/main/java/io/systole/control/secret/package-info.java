@@ -1,4 +1,4 @@
-/// Passwords and other secrets in the configuration: which they are, how they are masked, and how they come back.
+/// Masks the passwords and other secrets in the configuration, and restores them.
 @NullMarked
 package io.systole.control.secret;
 

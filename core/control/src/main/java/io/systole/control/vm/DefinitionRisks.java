@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /// Finds the risks in the definition of any configured VM, including one that Systole did not add.
 public record DefinitionRisks(String vm, Definition definition, StorageResources.OnHost storage) {
-    /// For a VM that runs on this host.
+    /// Returns the migration and storage risks of a VM that runs on this host.
     ///
     /// @param needs whether the cluster starts a storage resource before it
     public List<Found> ofRunning(Predicate<String> needs) {
@@ -36,7 +36,7 @@ public record DefinitionRisks(String vm, Definition definition, StorageResources
         return List.copyOf(found);
     }
 
-    /// The state that this host has, and that a stop or another host would lose.
+    /// Returns a finding if this host has TPM state or UEFI variables that a stop, or a start on another host, would lose.
     ///
     /// @param guest as it runs here, or else the definition
     public List<Found> ofState(Definition guest) {

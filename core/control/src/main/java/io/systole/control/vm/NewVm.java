@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A VM that is to be added.
+/// The description of a VM that `systole add` adds to the cluster. [VmResources] builds its resource.
 ///
 /// @param file       where the hosts have its definition
 /// @param host       where its guest runs already

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The resources of a cluster that provide storage: file systems, volume groups, DRBD and iSCSI.
+/// Finds the cluster resource that provides the storage for a path: a file system, a volume group, DRBD or iSCSI.
 public final class StorageResources {
     /// On another host such a name means another disk.
     private static final String KERNEL_NAMES = "/dev/(sd|vd|xvd|hd|nvme|md|loop|dm-)[^/]*";
@@ -87,14 +87,14 @@ public final class StorageResources {
                                         : Pattern.quote(volume.replace("-", "--")));
     }
 
-    /// The mount points, which may be links.
+    /// Returns the mount points, which may be symbolic links.
     public Stream<String> directories() {
         return mounts.stream().map(Mount::directory);
     }
 
-    /// The storage as one host sees it.
+    /// Returns the storage as one host sees it.
     ///
-    /// @param locations of the paths that are asked about, and of the [#directories]
+    /// @param locations resolves the paths that are queried, and the [#directories]
     public OnHost on(Function<String, PathLocation> locations) {
         return new OnHost(locations);
     }
@@ -114,7 +114,7 @@ public final class StorageResources {
             return Stream.concat(locate(path).names().stream(), Stream.of(path));
         }
 
-        /// The resource that provides a path. Of nested file systems, the innermost.
+        /// Returns the resource that provides a path; of nested file systems, the innermost.
         public Optional<String> resource(String path) {
             return devices.stream()
                     .filter(it -> names(path).anyMatch(it.names().asMatchPredicate()))
@@ -142,17 +142,17 @@ public final class StorageResources {
             return (real(path) + "/").startsWith(real(directory) + "/");
         }
 
-        /// Whether a file is on storage that follows the VM or that all hosts see.
+        /// Returns whether a file is on storage that follows the VM or that all hosts see.
         public boolean isShared(String path) {
             return resource(path).isPresent() || locate(path).isSharedFileSystem();
         }
 
-        /// Whether another host would find other content under this name.
+        /// Returns whether another host would find other content under this name.
         public boolean isLocal(String path) {
             return !isShared(path) && (!locate(path).isDevice() || path.matches(KERNEL_NAMES));
         }
 
-        /// The same for a state file. Beside a disk it is as safe as that disk.
+        /// Returns whether a TPM or UEFI state file is local. One in the directory of a disk is as safe as that disk.
         public boolean isLocal(HostUse state, Definition domain) {
             return isLocal(state.source())
                     && domain.uses().stream()

@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Writes the resources and constraints of VMs in the manner of a cluster's other VMs. For one change of the configuration.
+/// Builds the CIB resource and constraints of an added or edited VM, modelled on the cluster's other VMs. An instance serves one
+/// change of the configuration.
 public final class VmResources {
     /// The parameters that say how the agents reach another host.
     private static final List<String> TRANSPORT =
@@ -52,7 +53,7 @@ public final class VmResources {
                 || cluster.hosts().stream().anyMatch(it -> it.isSame(id));
     }
 
-    /// Whether the agent replaces the definition by what libvirt has.
+    /// Returns whether the agent replaces the definition by what libvirt has.
     public static boolean isOverwritten(Snapshot cluster, Guest vm) {
         return cluster.observe()
                 .agent(vm.resource())
@@ -60,7 +61,7 @@ public final class VmResources {
                 .isPresent();
     }
 
-    /// Why Systole can't be the only writer of a VM's definition, as a clause.
+    /// Returns why Systole can't be the only writer of a VM's definition, as a clause.
     public static Optional<String> whyNotManageable(Snapshot cluster, Guest vm) {
         if (isOverwritten(cluster, vm))
             return Optional.of(
@@ -70,7 +71,7 @@ public final class VmResources {
                 .map("%s belongs to libvirt"::formatted);
     }
 
-    /// Where most of the other VMs have their definitions, except in the directories that the hypervisors manage.
+    /// Returns the directory in which most other VMs have their definitions, ignoring those that the hypervisors manage.
     public String directory(Kind kind) {
         return commonest(
                         others(kind)
@@ -110,7 +111,7 @@ public final class VmResources {
                                         : Map.of("migration_transport", "ssh")));
         List<String> options =
                 others(kind).map(it -> it.getOrDefault("migrate_options", "")).distinct().toList();
-        // Not those that `doctor` warns of, or that belong to local disks.
+        // Options that `doctor` warns of, or that belong to local disks, are not copied.
         if (options.size() == 1
                 && !options.getFirst().matches("|.*(postcopy|--p2p|--copy-storage).*"))
             parameters.put("migrate_options", options.getFirst());
@@ -201,7 +202,7 @@ public final class VmResources {
                 .anyMatch(it -> it.name().equals("resource-stickiness") && !it.value().equals("0"));
     }
 
-    /// With the new size, except where the agent would set it back to that of the running guest.
+    /// Updates the VM's utilization from its definition, except where the agent would set it back to that of the running guest.
     public Element resized(Element document, String vm, Definition definition) {
         Map<String, String> parameters =
                 cluster.observe().parameters(vm, cluster.hosts().getFirst());
@@ -231,7 +232,7 @@ public final class VmResources {
                                                 block.children().stream().map(resize).toList())));
     }
 
-    /// With the orderings and colocations that it lacks.
+    /// Adds the missing orderings and colocations between a VM and its storage resources.
     public Element withStorage(Element document, String vm, List<String> storage) {
         var known = Dependencies.of(cluster.cib());
         var constraints = new ArrayList<Element>();
@@ -286,7 +287,7 @@ public final class VmResources {
                 ResourceSettings.primitives(cluster.document(), resource));
     }
 
-    /// Schemas before 3.7 know only the former name.
+    /// Schemas before 3.7 know only the role name `Master`.
     private String promotedRole() {
         return cluster.document()
                         .attribute("validate-with", "")

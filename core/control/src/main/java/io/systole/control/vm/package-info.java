@@ -1,4 +1,5 @@
-/// The resources and constraints of a VM that is added or edited, modelled on those of the other VMs.
+/// Builds the resources and constraints of a VM that is added or edited, finds its storage, and finds the risks in its
+/// definition.
 @NullMarked
 package io.systole.control.vm;
 

@@ -11,11 +11,11 @@ import io.systole.simulator.remedy.Goal;
 import java.util.List;
 import java.util.Optional;
 
-/// Explains where the resources of a live cluster are.
+/// Answers `systole why` and `systole why-not` for a resource of a live cluster, by running the scheduler.
 public final class PlacementExplainer {
     private PlacementExplainer() {}
 
-    /// Why a resource is on its host, how the hosts compare, and what would fix it.
+    /// Explains why a resource is on its host, how the hosts compare, and what would fix it.
     public static Answers why(Snapshot cluster, String resource) {
         Schedule plan = cluster.schedule();
         var advisor = Advisor.of(plan);

@@ -13,7 +13,7 @@ import io.systole.simulator.remedy.AdvisedAnswer;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The answer to "why?" or "why not there?", as the API reports it.
+/// The answer to `why` or `why-not`, in the form that the API returns.
 ///
 /// @param thing   the host or resource that was asked about
 /// @param because sentences, each the reason of the one before
@@ -44,15 +44,15 @@ public record WhyReport(
                 host.value(), HostStateText.why(view, host), List.of(), List.of(), List.of());
     }
 
-    /// The same with those of the troubles that concern it.
-    public WhyReport with(List<LeftoverDomain> troubles) {
+    /// Returns the report with advice on the leftover domains that concern its subject.
+    public WhyReport with(List<LeftoverDomain> leftovers) {
         var sentences =
-                LeftoverDomain.about(thing, troubles).stream().map(LeftoverDomain::sentence);
+                LeftoverDomain.about(thing, leftovers).stream().map(LeftoverDomain::sentence);
         return new WhyReport(
                 thing, answer, because, Stream.concat(sentences, advice.stream()).toList(), hosts);
     }
 
-    /// For a group or clone, about all that belongs to it.
+    /// Returns the reports for a resource; for a group or clone, those of all its members.
     public static List<WhyReport> of(Snapshot cluster, String resource) {
         Answers answers = PlacementExplainer.why(cluster, resource);
         return answers.whys().stream().map(it -> of(it, answers)).toList();
@@ -74,7 +74,7 @@ public record WhyReport(
                 hosts);
     }
 
-    /// Empty if there is no such resource or host.
+    /// Explains why the resource is not on the host. Empty if there is no such resource or host.
     public static List<WhyReport> whyNot(Snapshot cluster, String resource, NodeName host) {
         Answers answers = PlacementExplainer.whyNot(cluster, resource, host);
         return answers.whyNots().stream()

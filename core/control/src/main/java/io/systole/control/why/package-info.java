@@ -1,4 +1,4 @@
-/// The answers to `why` and `why-not` for a live cluster.
+/// Answers `systole why` and `systole why-not` for a live cluster.
 @NullMarked
 package io.systole.control.why;
 

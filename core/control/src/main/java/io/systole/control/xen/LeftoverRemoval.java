@@ -3,26 +3,27 @@ package io.systole.control.xen;
 import io.systole.model.NodeName;
 import java.util.List;
 
-/// Whether the copy of a guest may be destroyed.
+/// The verdict on whether `systoled` may destroy the copy of a Xen guest that a failed migration has left.
 ///
-/// The proof: after the copy was seen, the guest ran on another host, and no `xl` was sending it. So the copy's memory is outdated,
-/// and nothing is left that could complete it. That stays true if a retry begins at this moment, which makes a domain with another
-/// id, and it holds without the cluster's record of pending operations.
+/// It may if, after the copy was seen, the guest ran on another host and no `xl` was sending it. Then the copy's memory is
+/// outdated, and nothing is left that could complete it. That stays true if a retry begins at this moment, which makes a domain
+/// with another id, and it holds without the cluster's record of pending operations.
 public sealed interface LeftoverRemoval {
     record Allowed(NodeName runsOn) implements LeftoverRemoval {}
 
     record MigrationUnderWay() implements LeftoverRemoval {}
 
-    /// No host has said that it has the guest. The copy may be all that is left of it.
+    /// No host has confirmed that it has the guest. The copy may be all that is left of it.
     record Unanswered() implements LeftoverRemoval {}
 
-    /// The copy may be needed. Besides, the retry that fails on it is what wakes a suspended guest.
+    /// The guest is not running, so the copy may be needed. Besides, the retry that fails on the copy is what wakes a suspended
+    /// guest.
     record GuestStandsStill(NodeName on) implements LeftoverRemoval {}
 
-    /// To destroy the copy might release the disks of the guest.
+    /// Destroying the copy might release the disks of the guest.
     record GuestOnSameHost() implements LeftoverRemoval {}
 
-    /// Somebody may be at work by hand.
+    /// The resource is unmanaged or in maintenance, so somebody may be working on it by hand.
     record Unmanaged(NodeName runsOn) implements LeftoverRemoval {}
 
     record NoQuorum(NodeName runsOn) implements LeftoverRemoval {}

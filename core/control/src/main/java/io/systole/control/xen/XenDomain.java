@@ -1,6 +1,6 @@
 package io.systole.control.xen;
 
-/// A domain of Xen on one host.
+/// The name, id and state of a Xen domain on one host.
 ///
 /// @param id     stays when the domain is renamed
 /// @param isSent whether an `xl` of this host is migrating or saving it
@@ -21,7 +21,7 @@ public record XenDomain(String name, int id, State state, boolean isSent) {
         return guest(name);
     }
 
-    /// The name that the guest in a domain of this name has while it runs.
+    /// Returns the guest's name: the domain name without the suffix that `xl migrate` adds.
     public static String guest(String name) {
         return name.replaceFirst("(" + INCOMING + "|" + MIGRATED_AWAY + ")$", "");
     }
@@ -30,17 +30,17 @@ public record XenDomain(String name, int id, State state, boolean isSent) {
         return name.endsWith(INCOMING);
     }
 
-    /// Whether it is the second domain that a migration needs.
+    /// Returns whether this is the temporary second domain of a migration.
     public boolean isCopy() {
         return isIncoming() || name.endsWith(MIGRATED_AWAY);
     }
 
-    /// Whether it is as it should be only during a migration.
+    /// Returns whether this state is normal only during a migration.
     public boolean isInTransit() {
         return state == State.SUSPENDED || (isCopy() && state == State.PAUSED);
     }
 
-    /// Whether the other hosts must know of it: it is in transit, or the guest is paused.
+    /// Returns whether the other hosts must know of the domain: it is in transit, or the guest is paused.
     public boolean isUnusual() {
         return isInTransit() || state == State.PAUSED;
     }

@@ -6,20 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Selects what a host has to report: its copies, its suspended and paused guests, and its guests of which some host has a copy.
+/// Selects the Xen domains that a host reports to the others: migration copies, suspended and paused guests, and guests of which
+/// some host has a copy.
 public final class XenDomainFilter {
     private XenDomainFilter() {}
 
     /// @param received     what all hosts had reported before the domains were listed
-    /// @param resources by the names of their guests; other domains are not ours
-    /// @param run       differs from host to host and from boot to boot, as the ids of domains do not
+    /// @param resources the resource ids by guest name; other domains are not the cluster's
+    /// @param run       differs from host to host and from boot to boot, unlike the ids of domains
     public static List<XenDomainReport> of(
             NodeName host,
             List<XenDomainReport> received,
             List<XenDomain> domains,
             Map<String, String> resources,
             String run) {
-        var sightings = new ArrayList<XenDomainReport>();
+        var reports = new ArrayList<XenDomainReport>();
         for (XenDomain domain : domains) {
             String resource = resources.get(domain.guest());
             if (resource == null) continue;
@@ -29,9 +30,9 @@ public final class XenDomainFilter {
                                     : marksOfCopies(domain, received))
                             .toList();
             if (domain.isUnusual() || (!domain.isCopy() && !marks.isEmpty()))
-                sightings.add(new XenDomainReport(host, resource, domain, marks));
+                reports.add(new XenDomainReport(host, resource, domain, marks));
         }
-        return List.copyOf(sightings);
+        return List.copyOf(reports);
     }
 
     /// A domain arrives and leaves under the same id.

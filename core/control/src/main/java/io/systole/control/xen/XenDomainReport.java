@@ -3,12 +3,12 @@ package io.systole.control.xen;
 import io.systole.model.NodeName;
 import java.util.List;
 
-/// What a host tells the others of one of its domains.
+/// A host's report to the other hosts about one of its Xen domains, from which [LeftoverRemoval] decides.
 ///
-/// The host of a copy gives it a mark that is never used again. The host of the guest reads the mark, then looks at the guest, and
-/// repeats the mark. So its answer is known to be newer than the copy, whatever the clocks say.
+/// The host of a migration copy gives it a unique mark. The host of the guest reads the mark, then checks the guest, and repeats
+/// the mark. So its report is known to be newer than the copy, whatever the clocks say.
 ///
-/// @param marks of a copy its own; of a guest those that had been read before it was looked at
+/// @param marks for a copy, its own; for a guest, those that had been read before it was checked
 public record XenDomainReport(
         NodeName host, String resource, XenDomain domain, List<String> marks) {
     public XenDomainReport {

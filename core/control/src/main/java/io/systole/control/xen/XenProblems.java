@@ -6,11 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Leftovers, and suspended or paused guests, in words, each with its command.
+/// Turns the hosts' Xen reports into messages about leftover domains and suspended or paused guests, each with a command to fix
+/// it.
 public final class XenProblems {
     private XenProblems() {}
 
-    /// Suspended guests first.
+    /// Returns the problems, suspended guests first.
     public static List<LeftoverDomain> of(List<XenDomainReport> reported, XenResources cluster) {
         List<XenDomainReport> all =
                 reported.stream().filter(it -> cluster.isOnline(it.host())).toList();
@@ -38,8 +39,8 @@ public final class XenProblems {
                                         copy.host(),
                                         vm,
                                         copy.domain().isIncoming() ? "there" : "from there");
-        // By name, because it may be typed much later: a copy that has become the guest keeps its
-        // id.
+        // The command uses the name, because it may be typed much later: a copy that has become the
+        // guest keeps its id.
         String command = "xl destroy " + quoted(name);
         return remedy(copy, removal)
                 .map(it ->
@@ -83,7 +84,8 @@ public final class XenProblems {
         };
     }
 
-    /// `xl` resumes a guest when a migration of it fails, as each does that meets a leftover. The clean-up ends the back-off.
+    /// Reports a suspended guest, and suggests a retry. `xl` resumes a guest when its migration fails, as each does that meets a
+    /// leftover. The clean-up ends the back-off.
     private static Optional<LeftoverDomain> suspended(
             XenDomainReport guest, List<XenDomainReport> all) {
         XenDomain domain = guest.domain();
@@ -110,7 +112,8 @@ public final class XenProblems {
                         retry.orElse("systole restart " + quoted(vm))));
     }
 
-    /// By `xl pause`. A domain that a start or a migration has paused must not be resumed: the guest might then run twice.
+    /// Reports a guest paused by `xl pause`. One that a start or a migration has paused must not be resumed: it might then run
+    /// twice.
     private static Optional<LeftoverDomain> paused(
             XenDomainReport guest, List<XenDomainReport> all, XenResources cluster) {
         XenDomain domain = guest.domain();

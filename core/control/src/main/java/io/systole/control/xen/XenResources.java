@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the cluster knows of the resources of the agent `Xen`. Clones are left out: a guest on another host says nothing of theirs.
+/// The state of the resources with the agent `Xen`, read from a CIB. Clones are left out, because a guest on another host says
+/// nothing about theirs.
 public final class XenResources {
     private static final String AGENT = "Xen";
     private static final List<String> LEFT_ALONE = List.of("blocked", "maintenance", "unmanaged");
@@ -40,7 +41,7 @@ public final class XenResources {
         }
     }
 
-    /// Costs little.
+    /// Returns whether the CIB has any such resource. Calls are cheap.
     public static boolean areIn(Element document) {
         return document.children("configuration")
                 .flatMap(configuration -> configuration.children("resources"))
@@ -48,7 +49,7 @@ public final class XenResources {
                 .anyMatch(it -> it.attribute("type", "").equals(AGENT));
     }
 
-    /// The entries of the histories that show failed migrations, each by a text of its own. Costs little.
+    /// Returns a unique text for each history entry of a failed migration. Calls are cheap.
     public static List<String> failedMigrations(Element document) {
         return OperationHistories.of(document).migrations().stream()
                 .filter(RecordedMigration::hasFailed)
@@ -56,7 +57,7 @@ public final class XenResources {
                 .toList();
     }
 
-    /// Never with `record-pending=false`.
+    /// Returns whether a migration is recorded as pending, which is never so with `record-pending=false`.
     public static boolean isMigrating(Element document, String resource) {
         return OperationHistories.of(document).migrations(resource).stream()
                 .anyMatch(RecordedMigration::isPending);
@@ -74,7 +75,7 @@ public final class XenResources {
         return isMigrating(snapshot.document(), resource);
     }
 
-    /// Whether the resource is active on this host alone, with no operation under way.
+    /// Returns whether the resource is active on this host alone, with no operation under way.
     boolean restsOn(String resource, NodeName host) {
         Element document = snapshot.document();
         List<NodeName> hosts = ActiveOnHost.hosts(document, resource);
@@ -91,7 +92,7 @@ public final class XenResources {
         return snapshot.cib().hasQuorum();
     }
 
-    /// Whether the cluster may touch the resource on this host.
+    /// Returns whether the cluster may touch the resource on this host.
     boolean isManaged(String resource, NodeName host) {
         return !snapshot.observe().isInMaintenance(host)
                 && Optional.ofNullable(resources.get(resource))
