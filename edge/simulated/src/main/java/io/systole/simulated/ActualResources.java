@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What really runs on which host; the cluster may believe something else.
+/// Tracks which resources really run on which hosts of the simulated cluster, and counts their starts, stops and outages. The
+/// CIB may show something else.
 ///
 /// A copy that waits for a live migration to complete is paused, and does not count as running.
 public final class ActualResources {
@@ -70,7 +71,7 @@ public final class ActualResources {
         return copies(resource).containsKey(host);
     }
 
-    /// Whether what runs there was started with parameters that name another guest.
+    /// Whether the copy on the host was started with parameters that name another guest.
     boolean runsOtherThan(String guest, String resource, NodeName host) {
         return copies(resource).get(host) instanceof Copy.Running running
                 && !running.guest().equals(guest);
@@ -106,7 +107,7 @@ public final class ActualResources {
 
     // ---- Changes.
 
-    /// A former guest that was never stopped counts as running twice.
+    /// Starts a copy. If a guest with former parameters was never stopped there, the resource counts as running twice.
     void start(String resource, String guest, NodeName host, Instant at) {
         changed.run();
         if (runsOtherThan(guest, resource, host)) measure(resource).twice++;
@@ -118,7 +119,7 @@ public final class ActualResources {
         if (single.contains(resource) && hosts(resource).size() > 1) measure.twice++;
     }
 
-    /// A further copy of the same guest. It does not count as a start of the cluster.
+    /// Starts a further copy of the same guest outside the cluster's control. It is not counted as a start.
     void startByHand(String resource, String guest, NodeName host, Instant at) {
         changed.run();
         copies(resource).put(host, new Copy.Running(Role.STARTED, guest));
@@ -158,7 +159,7 @@ public final class ActualResources {
         if (copies(resource).get(target) instanceof Copy.Paused) copies(resource).remove(target);
     }
 
-    /// The resource continues on the target without interruption.
+    /// Moves the running copy to the target without interruption.
     void migrate(String resource, NodeName source, NodeName target) {
         changed.run();
         Copy running = copies(resource).remove(source);

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The transient attributes that agents set: promotion scores, node health, and what rules test, such as `pingd`. A host has those
-/// of the original CIB whenever it is up.
+/// Simulates the transient node attributes that resource agents set: promotion scores, node health, and those that rules test,
+/// such as `pingd`. Whenever a host is up, it has the values from the original CIB.
 final class AgentAttributes {
     static final String SCORE = "master-";
 
@@ -51,7 +51,8 @@ final class AgentAttributes {
         return names.contains(name) || name.startsWith(SCORE) || name.startsWith("#health");
     }
 
-    /// The promotion score that a started agent sets: none if the original CIB shows what it decides on that host.
+    /// Returns the promotion score that an agent sets when it starts, or empty if the original CIB shows the agent's decision
+    /// for that host.
     Optional<String> promotionScore(NodeName host, String resource) {
         boolean isKnown =
                 CibValues.isOnline(original, host)

@@ -12,15 +12,15 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One call of a resource agent.
+/// The arguments of one call of a simulated resource agent, taken from a step of the transition.
 ///
 /// @param resource the id in the histories: instances of an anonymous clone share one
-/// @param guest    what the parameters of a VM name; empty for other resources
+/// @param guest    the guest that a VM's parameters name; empty for other resources
 /// @param valid    whether the agent accepts the parameters
 /// @param level    the check level of a monitor
 /// @param options  the `migrate_options` of a VM
 /// @param partner  the target of `migrate_to`, the source of `migrate_from`
-/// @param hasScript whether the agent runs the packaged script for checks. That of Xen doesn't in `migrate_from`
+/// @param hasScript whether the agent runs the packaged script for service checks. The Xen agent doesn't in `migrate_from`
 /// @param waitsInBackground whether that script may end a start before the service answers
 public record AgentCall(
         String resource,
@@ -60,7 +60,7 @@ public record AgentCall(
                 step.meta(ServiceWait.META.replace('-', '_')).isPresent());
     }
 
-    /// `VirtualDomain` takes no units in these.
+    /// Whether the migration's speed and downtime are plain numbers: `VirtualDomain` accepts no units in them.
     private static boolean isValid(Step step) {
         return Stream.of("migration_speed", "migration_downtime")
                 .allMatch(name -> step.attributes().getOrDefault(name, "0").matches("[0-9]+"));

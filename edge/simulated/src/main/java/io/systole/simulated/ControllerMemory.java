@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// What the controller of a host remembers of each resource. For stops: the parameters of the last start, reload or probe there
-/// that ended as expected. For a rewrite of its histories: the last failure, and the last success of an operation that does not recur.
+/// Simulates what Pacemaker's controller on one host keeps in memory for each resource.
+///
+/// For stops it keeps the parameters of the last start, reload or probe there that ended as expected. For rewriting its
+/// histories it keeps the last failure, and the last success of a non-recurring operation.
 final class ControllerMemory {
     private final Map<String, Step> steps = new HashMap<>();
     private final Map<String, List<Element>> failures = new HashMap<>();
@@ -30,7 +32,8 @@ final class ControllerMemory {
         (worked ? successes : failures).put(resource, entries);
     }
 
-    /// In the order in which they are written: a success replaces a failure with the same id, even a later one.
+    /// Returns the remembered history entries in the order in which they are written: a success replaces a failure with the
+    /// same id, even a later one.
     List<Element> results(String resource) {
         return Stream.of(failures, successes)
                 .flatMap(results -> results.getOrDefault(resource, List.of()).stream())
@@ -53,7 +56,7 @@ final class ControllerMemory {
         successes.clear();
     }
 
-    /// The step as the agent gets it.
+    /// Returns the step as the agent receives it: a stop gets the remembered parameters.
     Step appliedTo(String resource, Step step) {
         Step former = steps.get(resource);
         if (former == null || !step.operation().equals(Task.STOP)) return step;

@@ -2,7 +2,7 @@ package io.systole.simulated;
 
 import java.time.Duration;
 
-/// What can go wrong with one call of an agent.
+/// A fault that is injected into one call of a simulated resource agent.
 public sealed interface Fault {
     /// The agent reports a failure.
     ///
@@ -15,13 +15,14 @@ public sealed interface Fault {
     /// The agent takes longer.
     record Slow(Duration delay) implements Fault {}
 
-    /// The guest changes its memory so fast that its migration ends only if a pause of this length is allowed.
+    /// The guest dirties its memory so fast that its migration ends only if a pause of this length is allowed.
     record Busy(Duration pause) implements Fault {}
 
+    /// The real effect of a call that reports a failure.
     enum Done {
         NOTHING,
         EVERYTHING,
-        /// A live migration leaves a paused copy on the target; the source runs on.
+        /// A live migration leaves a paused copy on the target; the guest keeps running on the source.
         COPY_LEFT,
         /// The resource is dead.
         CRASHED

@@ -24,7 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// Runs operations on the hosts and writes their results into the document.
+/// Executes the resource steps of a transition on the simulated hosts for [SimulatedController], and records their results and
+/// fail counts in the CIB.
 final class HostOperations {
     private final Function<NodeName, SimulatedHost> hosts;
     private final SimulatedCibManager document;
@@ -107,14 +108,14 @@ final class HostOperations {
             Step step,
             AgentResult result,
             SimulatedController controller) {
-        boolean worked =
+        boolean succeeded =
                 result.isAsExpected(key.expectedExitCode()) || step.operation().equals(Task.NOTIFY);
         write(node, key, step, result);
-        if (worked) {
+        if (succeeded) {
             setPromotionScore(node, step);
             connect(step);
         } else if (!step.meta("on_fail").orElse("").equals("ignore")) countFailure(node, step);
-        controller.ended(key, step, worked);
+        controller.ended(key, step, succeeded);
     }
 
     private void write(NodeRef node, TransitionKey key, Step step, AgentResult result) {
@@ -138,13 +139,13 @@ final class HostOperations {
 
     private void remember(
             NodeRef node, Step step, List<Element> entries, TransitionKey key, AgentResult result) {
-        boolean worked = result.isAsExpected(key.expectedExitCode());
+        boolean succeeded = result.isAsExpected(key.expectedExitCode());
         boolean isKept =
                 step.router().isEmpty()
                         && result.status() != ExecutionStatus.PENDING
                         && !step.operation().equals(Task.NOTIFY)
-                        && !(worked && step.intervalMillis() > 0);
-        if (isKept) hosts.apply(node.name()).memory().rememberResult(name(step), entries, worked);
+                        && !(succeeded && step.intervalMillis() > 0);
+        if (isKept) hosts.apply(node.name()).memory().rememberResult(name(step), entries, succeeded);
     }
 
     /// Replaces the histories of a host by what its controller remembers. Pending operations and cancelled monitors
@@ -174,12 +175,12 @@ final class HostOperations {
         return name(step) + "_" + task + "_" + step.intervalMillis();
     }
 
-    /// The resource's id in the histories.
+    /// Returns the resource's id in the histories.
     private static String name(Step step) {
         return step.resource().orElseThrow().id();
     }
 
-    /// The result of a recurring monitor has changed. It keeps the number of its first call.
+    /// Records a changed result of a recurring monitor. The monitor keeps the call id of its first run.
     private void recordMonitor(
             NodeRef node,
             TransitionKey key,
@@ -231,7 +232,7 @@ final class HostOperations {
             document.change(node, it -> connected(it, false));
     }
 
-    /// What the remote node runs is not known then.
+    /// Records that a remote node is connected or disconnected. Either way, it is then unknown which resources run there.
     private static NodeRecord connected(NodeRecord node, boolean isConnected) {
         return node.forget()
                 .set("remote_node", "true")
@@ -243,16 +244,16 @@ final class HostOperations {
                 .anyMatch(it -> ActiveOnHost.on(document.now(), it).contains(connection));
     }
 
-    /// As the scheduler's daemon does when the cluster is idle.
+    /// Corrects the fail counts after false alarms, as the scheduler daemon does when the cluster is idle.
     void correctFailCounts(Cib cib) {
         if (!hasAskedAgain) return;
-        for (UnconfirmedFailureState alarm :
+        for (UnconfirmedFailureState failure :
                 Scheduler.observe(cib, time.now(), Policy.CONTINUITY).alarms())
-            if (alarm instanceof UnconfirmedFailureState.Refuted refuted)
+            if (failure instanceof UnconfirmedFailureState.Refuted refuted)
                 refuted.failCounts()
                         .forEach((name, count) ->
                                 document.change(
-                                        alarm.node(),
+                                        failure.node(),
                                         it -> it.setAttribute(name, count.toString())));
     }
 

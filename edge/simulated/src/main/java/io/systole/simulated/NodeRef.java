@@ -2,5 +2,5 @@ package io.systole.simulated;
 
 import io.systole.model.NodeName;
 
-/// A node as `node_state` identifies it.
+/// The name and id by which a `node_state` element of the CIB identifies a node.
 record NodeRef(NodeName name, String id) {}

@@ -7,9 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/// Migrations that libvirt continues after their agent was killed: with `--p2p`, or after the switch to post-copy.
+/// Simulates the migrations that libvirt continues after their agent was killed: with `--p2p`, or after the switch to
+/// post-copy.
 final class OrphanedMigrations {
-    /// So long a stalled migration lasts, before libvirt gives it up.
+    /// How long a stalled migration lasts before libvirt gives up.
     private static final Duration STALL = Duration.ofMinutes(3);
 
     private record Orphan(String resource, NodeName source, NodeName target, boolean isPostCopy) {}
@@ -49,7 +50,7 @@ final class OrphanedMigrations {
         time.at(isStalled ? time.now().plus(STALL) : due, () -> end(orphan, !isStalled));
     }
 
-    /// Ends the migrations that have lost one of their ends.
+    /// Ends the migrations whose source or target copy is gone.
     void notice() {
         for (Orphan orphan : List.copyOf(orphans))
             if (!running.isThere(orphan.resource, orphan.source)
@@ -60,7 +61,7 @@ final class OrphanedMigrations {
         return running.runs(resource, source) && running.isThere(resource, target);
     }
 
-    /// A post-copy that breaks off leaves each end paused forever, with a part of the memory.
+    /// Ends a migration. A post-copy that breaks off leaves both copies paused forever, each with a part of the memory.
     private void end(Orphan orphan, boolean isComplete) {
         if (!orphans.remove(orphan)) return;
         String resource = orphan.resource;

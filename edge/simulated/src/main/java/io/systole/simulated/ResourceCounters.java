@@ -2,7 +2,7 @@ package io.systole.simulated;
 
 import java.time.Duration;
 
-/// What has happened to one resource so far, measured on the hosts.
+/// Statistics of one resource in the simulated cluster so far, measured on the hosts rather than read from the CIB.
 ///
 /// @param stops        how often it was stopped while it ran
 /// @param crashes      how often it died by itself or with its host

@@ -11,7 +11,8 @@ import io.systole.model.Policy;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes resources fail between operations, and takes away what they need. [Faults] are the failures of operations.
+/// Injects faults into the simulated cluster between operations: crashes, missing definitions and disks, and wrong monitor
+/// results. For faults of single operations, see [Faults].
 public final class ResourceFaults {
     private final SimulatedCluster cluster;
     private final ActualResources running;
@@ -37,7 +38,7 @@ public final class ResourceFaults {
         running.crash(resource, host, cluster.now());
         orphans.notice();
         SimulatedHost source = cluster.host(host);
-        // Otherwise it would seem to be copied for minutes.
+        // Abort a slow migration, or the dead guest would seem to be copied for minutes.
         var migration =
                 source.departure(resource)
                         .filter(it -> source.fault(it).orElse(null) instanceof Fault.Slow);
@@ -50,7 +51,7 @@ public final class ResourceFaults {
         return new Crash(host, isWatched);
     }
 
-    /// As `virsh start` or libvirt's autostart does.
+    /// Starts a guest outside the cluster's control, as `virsh start` or libvirt's autostart does.
     public void startByHand(String vm, NodeName host) {
         var observed =
                 new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY).observe();
@@ -63,7 +64,7 @@ public final class ResourceFaults {
 
     public record Crash(NodeName host, boolean isNoticed) {}
 
-    /// The XML of the VM is missing on this host: a guest can arrive there, but the agent does not see it.
+    /// Removes the VM's domain XML from this host. A guest can still arrive there, but the agent does not see it.
     public void removeDefinition(String resource, NodeName host) {
         agents.removeDefinition(resource, host);
         cluster.facts().wake();
@@ -78,7 +79,7 @@ public final class ResourceFaults {
 
     /// Reports the running migration as aborted, as `systoled` does first.
     ///
-    /// @param hasEffect false if it comes in the final pause
+    /// @param hasEffect false if the abort comes too late, during the final pause
     public void abortMigration(String resource, boolean hasEffect) {
         for (RecordedMigration it :
                 OperationHistories.of(cluster.document()).migrations(resource)) {
@@ -93,7 +94,7 @@ public final class ResourceFaults {
         }
     }
 
-    /// A migration to this host fails at once.
+    /// Removes the VM's disk from this host, so that a migration to it fails at once.
     public void removeDisk(String resource, NodeName host) {
         agents.removeDisk(resource, host);
         cluster.facts().wake();
@@ -122,7 +123,7 @@ public final class ResourceFaults {
         running.host(resource).ifPresent(name -> noticeSoon(name, resource, Optional.empty()));
     }
 
-    /// The resource runs, but each monitor fails until it is restarted. A probe sees nothing.
+    /// Lets each monitor of the running resource fail until it is restarted. A probe doesn't notice this.
     public void makeUnhealthy(String resource) {
         agents.makeUnhealthy(resource);
         running.host(resource).ifPresent(name -> noticeSoon(name, resource, Optional.empty()));

@@ -7,17 +7,19 @@ import io.systole.scheduler.Scheduler;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
 
-/// How the controller calls the scheduler; tests can replace it.
+/// The scheduler as [SimulatedController] calls it. Tests can substitute their own.
 @FunctionalInterface
 public interface SchedulerCall {
     String FEATURE_SET = "3.19.0";
 
+    /// Returns the transition graph for this CIB at this time.
+    ///
     /// @param transition the number of the transition
     TransitionGraph decide(Cib cib, Instant now, int transition);
 
-    /// Calls the scheduler as a live cluster does, with the policy that the document names.
+    /// Returns a scheduler that decides as in a live cluster, with the policy that the CIB names.
     ///
-    /// @param fallback the policy if the document names none
+    /// @param fallback the policy if the CIB names none
     static SchedulerCall live(Policy fallback) {
         return (cib, now, transition) ->
                 LiveScheduler.decide(

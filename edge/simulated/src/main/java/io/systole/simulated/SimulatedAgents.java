@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
-/// The resource agents: how long they take, what they do, and what they report.
+/// Simulates the resource agents: how long a call takes, its effect on [ActualResources], and its exit code.
 final class SimulatedAgents {
     private static final int SHORTEST_MIGRATION = 20_000;
     private static final int LONGEST_MIGRATION = 40_000;
@@ -56,7 +56,7 @@ final class SimulatedAgents {
 
     private final Set<Copy> missingDisks = new HashSet<>();
 
-    /// What the hypervisor has printed in the last migration, by resource.
+    /// The hypervisor's error message from the last migration, by resource.
     private final Map<String, String> errors = new HashMap<>();
 
     private record Copy(String resource, NodeName host) {}
@@ -98,7 +98,7 @@ final class SimulatedAgents {
                 .plus(services.delay(call));
     }
 
-    /// Depends only on the VM's id and the seed.
+    /// Returns the duration of a migration, which depends only on the VM's id and the seed.
     private int migrationMillis(String resource) {
         if (remoteNodes.contains(new NodeName(resource))) return 300;
         return new SplittableRandom(seed * 31 + resource.hashCode())
@@ -133,7 +133,7 @@ final class SimulatedAgents {
         missingDisks.remove(new Copy(resource, host));
     }
 
-    /// What the pre-flight checks of the host would find.
+    /// Returns the results that the host's migration prechecks would have.
     List<PrecheckResult> check(String resource, NodeName host) {
         var place = new Copy(resource, host);
         if (!missing.contains(place) && !missingDisks.contains(place)) return List.of();
@@ -143,7 +143,7 @@ final class SimulatedAgents {
         return check.run(vm, WITHOUT_DISKS);
     }
 
-    /// The error of a migration whose target lacks the disk.
+    /// Returns the error message of a migration whose target lacks the disk.
     Optional<String> missingDisk(AgentCall call) {
         return call.partner()
                 .filter(target -> missingDisks.contains(new Copy(call.resource(), target)))
@@ -168,7 +168,7 @@ final class SimulatedAgents {
         hanging.put(resource, times);
     }
 
-    /// Uses up one of the hangs.
+    /// Returns a fault if this monitor is to hang, and counts it against [#hangMonitors].
     Optional<Fault> hang(AgentCall call) {
         int left = hanging.getOrDefault(call.resource(), 0);
         if (left <= 0 || !call.recurs()) return Optional.empty();
@@ -176,7 +176,7 @@ final class SimulatedAgents {
         return Optional.of(new Fault.Hangs());
     }
 
-    /// Only a guest that is there can be sent.
+    /// Begins a call. A migration creates a paused copy on its target, if the guest is on the source.
     void begin(AgentCall call, NodeName host) {
         if (call.is(Task.MIGRATE_TO))
             errors.compute(call.resource(), (_, _) -> missingDisk(call).orElse(null));
@@ -186,7 +186,7 @@ final class SimulatedAgents {
                     .ifPresent(target -> running.addPausedCopy(call.resource(), target));
     }
 
-    /// To be asked before the work.
+    /// Returns the exit reason of the call. Call this before [#perform].
     String exitReason(AgentCall call, NodeName host) {
         return call.is(Task.MIGRATE_TO) && !running.isThere(call.resource(), host)
                 ? call.resource() + ": migrate_to: Not active locally!"
@@ -229,7 +229,8 @@ final class SimulatedAgents {
         };
     }
 
-    /// Without its XML or with invalid parameters `VirtualDomain` does not look for the guest. A probe and a stop hide that.
+    /// Returns the exit code without the XML or with invalid parameters, when `VirtualDomain` does not look for the guest. A
+    /// probe and a stop hide the error.
     private int reject(AgentCall call, int ofMonitor, int ofOthers) {
         undo(call);
         return switch (call.action()) {
@@ -263,15 +264,15 @@ final class SimulatedAgents {
         }
     }
 
-    /// The agent is killed at its timeout.
+    /// Kills the agent at its timeout.
     ///
-    /// @param due when it would have ended
+    /// @param due when the call would have ended
     void kill(AgentCall call, NodeName host, Instant due) {
-        boolean goesOn =
+        boolean outlivesAgent =
                 call.is(Task.MIGRATE_TO)
                         && (call.options().contains("--p2p")
                                 || call.options().contains("--postcopy"));
-        if (goesOn) {
+        if (outlivesAgent) {
             orphans.adopt(call, host, due);
             orphans.notice();
         } else undo(call);

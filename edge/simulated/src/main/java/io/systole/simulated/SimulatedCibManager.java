@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/// The cluster's document. Each change increases its version and notifies the listeners.
+/// Holds the CIB of the simulated cluster. Each change increases the CIB's version and notifies the listeners.
 final class SimulatedCibManager {
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
     private volatile Element present;

@@ -36,12 +36,13 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The whole cluster in one process. Time passes only in [#runTo] and [#step].
+/// A simulated Pacemaker cluster in one process, used by `systole dev` and by tests. Simulated time passes only in [#runTo] and
+/// [#step].
 ///
-/// Any thread may read the time and the document. Everything else is for one thread at a time.
+/// Any thread may read the time and the CIB. Everything else is for one thread at a time.
 public final class SimulatedCluster implements Cluster {
     /// @param faults     failures of agents
-    /// @param scheduling makes the decisions
+    /// @param scheduling the scheduler to call
     public record Setup(Instant start, long seed, Faults faults, SchedulerCall scheduling) {
         public static Setup usual(long seed) {
             return new Setup(
@@ -80,9 +81,9 @@ public final class SimulatedCluster implements Cluster {
     private final SimulatedLoad load = new SimulatedLoad(this);
     private final SimulatedServices services;
 
-    /// Starts with all hosts off.
+    /// Creates a cluster with all hosts off.
     ///
-    /// @param configuration a whole document; its status is dropped, but for [AgentAttributes]
+    /// @param configuration a whole CIB; its status is dropped, except for the [AgentAttributes]
     public SimulatedCluster(Element configuration, Setup setup) {
         document =
                 new SimulatedCibManager(
@@ -123,7 +124,7 @@ public final class SimulatedCluster implements Cluster {
         return time.now();
     }
 
-    /// The time of the next event, or now if there is none.
+    /// Returns the time of the next event, or the current time if there is none.
     public Instant nextEvent() {
         return time.next().orElse(time.now());
     }
@@ -149,7 +150,7 @@ public final class SimulatedCluster implements Cluster {
         document.watch(newListener);
     }
 
-    /// From now on the hosts do all that `systoled` does about VMs.
+    /// Starts simulating everything that `systoled` does for VMs on each host.
     public void startDaemons() {
         watch(_ -> load.notice());
         superviseMigrations();
@@ -157,7 +158,7 @@ public final class SimulatedCluster implements Cluster {
         services.keepNotes();
     }
 
-    /// From now on migrations are checked and supervised.
+    /// Starts simulating the prechecks and the supervision of migrations.
     public void superviseMigrations() {
         var started =
                 new SimulatedDaemons(
@@ -223,12 +224,12 @@ public final class SimulatedCluster implements Cluster {
         return controller.coordinator();
     }
 
-    /// How often the scheduler has been called.
+    /// Returns how often the scheduler has been called.
     public int transitions() {
         return controller.transitions();
     }
 
-    /// No transition is running, and the cluster has noticed every change.
+    /// Whether no transition is running, and the cluster has noticed every change.
     public boolean isIdle() {
         return controller.isIdle()
                 && !orphans.exist()
@@ -238,7 +239,7 @@ public final class SimulatedCluster implements Cluster {
                 && hosts.values().stream().allMatch(membership::isKnown);
     }
 
-    /// When the scheduler wants to be called again even if nothing changes.
+    /// Returns when the scheduler wants to be called again even if nothing changes.
     public Optional<Instant> recheck() {
         return controller.recheck();
     }
@@ -281,7 +282,7 @@ public final class SimulatedCluster implements Cluster {
         if (membership.isMember(host)) document.change(host, it -> it.removeHistory(resource));
     }
 
-    /// It begins now, and ends while time passes.
+    /// Begins the fencing, which completes as simulated time passes.
     @Override
     public ClusterReply fence(NodeName host, FenceAction action) {
         if (!resources.hasFenceDevice())

@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/// The controller on the designated coordinator (DC): calls the scheduler, carries out the transition, and calls it again.
+/// Simulates Pacemaker's controller on the DC: calls the scheduler, executes the transition, and calls the scheduler again.
 ///
-/// Like Pacemaker's controller, it starts nothing new after a failure or a change, but waits for the running steps and then
-/// calls the scheduler again. Between two calls it remembers only when the last answer wants to be rechecked.
+/// Like the real one, it starts nothing new after a failure or a change, but waits for the running steps and then calls the
+/// scheduler again. Between two calls it remembers only the last graph's `recheck-by` time.
 final class SimulatedController {
     /// Pacemaker's default of `cluster-recheck-interval`.
     private static final Duration RECHECK = Duration.ofMinutes(15);
@@ -77,12 +77,13 @@ final class SimulatedController {
         callSchedulerSoon();
     }
 
-    /// Whenever a host joins, the DC joins again itself. Its transition still waits for the steps whose records vanish.
+    /// Rewrites the DC's histories, because the DC rejoins whenever a host joins. Its transition still waits for the steps
+    /// whose records vanish.
     void hostJoined() {
         coordinator.map(cluster::host).ifPresent(operations::rewriteHistories);
     }
 
-    /// The next coordinator does not know the running transition.
+    /// Drops the running transition, which the next DC does not know.
     void coordinatorLost() {
         coordinator = Optional.empty();
         transition = Optional.empty();
@@ -90,12 +91,12 @@ final class SimulatedController {
         isOutdated = false;
     }
 
-    /// No transition runs, and no call of the scheduler is due.
+    /// Whether there is a DC, no transition runs, and no call of the scheduler is due.
     boolean isIdle() {
         return transition.isEmpty() && !isCallDue && coordinator.isPresent();
     }
 
-    /// When the scheduler wants to be called again even if nothing changes.
+    /// Returns when the scheduler wants to be called again even if nothing changes.
     Optional<Instant> recheck() {
         return recheck;
     }
@@ -106,7 +107,7 @@ final class SimulatedController {
 
     // ---- Calls of the scheduler.
 
-    /// Something that the plan depends on has changed.
+    /// Reacts to a change that the plan depends on: aborts a running transition, and has the scheduler called again.
     void changed() {
         if (coordinator.isEmpty()) return;
         if (transition.isEmpty()) {
@@ -210,7 +211,7 @@ final class SimulatedController {
                 .orElse(target);
     }
 
-    /// Steps that the controller performs itself, such as fencing and shutdown.
+    /// Executes a step that the controller performs itself, such as a fencing or shutdown.
     private void manage(Transition running, Step step) {
         NodeName node = new NodeName(step.target().orElseThrow().name());
         running.performers.put(step.id(), coordinator.orElseThrow());
@@ -223,7 +224,7 @@ final class SimulatedController {
                             .fence(
                                     node,
                                     step.meta("stonith_action").orElse("reboot"),
-                                    worked -> ended(running.key, step, worked));
+                                    succeeded -> ended(running.key, step, succeeded));
             }
             case Task.SHUTDOWN -> cluster.membership().leave(node, whenDone);
             case Task.CLEAR_FAILCOUNT -> {
@@ -234,8 +235,8 @@ final class SimulatedController {
         }
     }
 
-    /// The end of a step that a former coordinator started counts as a change.
-    void ended(TransitionKey key, Step step, boolean worked) {
+    /// Handles the result of a step. If a former DC started the step, the result only counts as a change.
+    void ended(TransitionKey key, Step step, boolean succeeded) {
         var mine =
                 transition.filter(running ->
                         running.key.transition() == key.transition()
@@ -247,8 +248,8 @@ final class SimulatedController {
         }
         Transition running = mine.get();
         running.performers.remove(step.id());
-        running.migrations.ended(step, worked);
-        if (worked) running.steps.confirm(step.id());
+        running.migrations.ended(step, succeeded);
+        if (succeeded) running.steps.confirm(step.id());
         else {
             running.steps.fail(step.id());
             isOutdated = true;
@@ -256,12 +257,12 @@ final class SimulatedController {
         advance();
     }
 
-    /// A host leaves in good order, but doesn't wait for its recurring monitors.
+    /// Handles the clean shutdown of a host, which doesn't wait for its recurring monitors.
     void left(NodeName host) {
         if (transition.filter(it -> it.performers.containsValue(host)).isPresent()) lost(host);
     }
 
-    /// Steps running on the host will never report a result, so they have failed.
+    /// Fails the steps that run on a lost host, because they will never report a result.
     void lost(NodeName host) {
         if (transition.isEmpty()) {
             changed();

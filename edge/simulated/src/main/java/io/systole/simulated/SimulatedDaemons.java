@@ -18,7 +18,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/// What `systoled` does about migrations, on each host that is up.
+/// Simulates the migration tasks of `systoled` on each host that is up: runs the real [MigrationSupervisor], and reports
+/// precheck results.
 final class SimulatedDaemons {
     private static final Duration TICK = Duration.ofSeconds(1);
 
@@ -47,7 +48,7 @@ final class SimulatedDaemons {
         this.reports = reports;
     }
 
-    /// They tick only while there is something to do, so that an idle cluster has no events.
+    /// Schedules the next tick. The daemons tick only while they have work, so that an idle cluster has no events.
     void wake() {
         if (isTicking) return;
         isTicking = true;
@@ -86,14 +87,14 @@ final class SimulatedDaemons {
                 .supervisor();
     }
 
-    HostPrechecks checks(List<String> machines) {
+    HostPrechecks checks(List<String> vms) {
         var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
         var boots = new TreeMap<String, String>();
         for (SimulatedHost host : hosts) {
             if (!host.isUp()) continue;
             boots.put(host.name().value(), Integer.toString(host.boots()));
             List<PrecheckResult> found =
-                    machines.stream()
+                    vms.stream()
                             .flatMap(vm -> agents.check(vm, host.name()).stream())
                             .toList();
             if (!found.isEmpty()) results.put(host.name(), found);

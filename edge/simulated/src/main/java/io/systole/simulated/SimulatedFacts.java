@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The [HostFact]s that `systoled` reports on each host. There are none before [#start].
+/// Simulates how `systoled` publishes the [HostFact]s of each host, such as stray guests and missing disks. Nothing is
+/// published before [#start].
 public final class SimulatedFacts {
     private static final Duration NEXT_LOOK = Duration.ofSeconds(2);
     private static final Duration WHILE_REPORTED = Duration.ofSeconds(30);
@@ -42,19 +43,19 @@ public final class SimulatedFacts {
         this.agents = agents;
     }
 
-    /// @param newDelay from a change to its report
+    /// @param newDelay the time from a change to its report
     public void start(Duration newDelay) {
         if (delay.isEmpty()) cluster.watch(_ -> wake());
         delay = Optional.of(newDelay);
         wake();
     }
 
-    /// The daemon hangs until its host is off. Its report stays.
+    /// Lets the host's daemon hang until the host is off. Its last report stays.
     public void freeze(NodeName host) {
         frozen.add(host);
     }
 
-    /// A change is yet to be reported.
+    /// Whether a change is yet to be reported.
     boolean isBusy() {
         return isLookDue || isConfirmationDue;
     }
@@ -70,7 +71,7 @@ public final class SimulatedFacts {
                 });
     }
 
-    /// As when a command has the hosts check again.
+    /// Scans all hosts at once, as when a command requests new prechecks.
     void lookNow() {
         if (delay.isPresent()) look();
     }
@@ -126,7 +127,7 @@ public final class SimulatedFacts {
             cluster.report(host, HostFact.ATTRIBUTE, value);
     }
 
-    /// Reading the policy costs more than the rest of a look.
+    /// Whether the policy is `continuity`. It is cached by epoch, because reading it costs more than the rest of a scan.
     private boolean isContinuity(Snapshot now) {
         String epoch = now.document().attribute("epoch", "");
         if (!epoch.equals(policyEpoch)) policy = now.policy();

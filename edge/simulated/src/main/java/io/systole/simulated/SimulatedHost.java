@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// A host: its power, the agents that work on it, and its recurring monitors.
+/// One host of the simulated cluster, with its power state, its running agent calls, and its recurring monitors.
 public final class SimulatedHost {
     /// A running call of an agent.
     ///
@@ -117,7 +117,7 @@ public final class SimulatedHost {
         monitors.clear();
     }
 
-    /// The controller that made the calls is gone: the agents finish, and their results are dropped.
+    /// Simulates the loss of the controller that made the calls: the agents finish, but their results are dropped.
     void forgetCallers() {
         callers++;
         memory.forgetAll();
@@ -125,7 +125,7 @@ public final class SimulatedHost {
         monitors.clear();
     }
 
-    /// With the history of a resource its monitors and parameters go.
+    /// Drops the monitors and remembered parameters of a resource whose history is deleted.
     void forget(String resource) {
         memory.forget(resource);
         monitors.values().removeIf(monitor -> monitor.call.resource().equals(resource));
@@ -199,13 +199,13 @@ public final class SimulatedHost {
         return Optional.ofNullable(endings.get(running)).flatMap(Running::fault);
     }
 
-    /// The agent fails at once, as after `virsh domjobabort`. Without effect if it has ended.
+    /// Makes the call fail at once, as after `virsh domjobabort`. Has no effect if it has ended.
     void abort(Call running) {
         Optional.ofNullable(endings.get(running))
                 .ifPresent(it -> it.end().accept(() -> aborted(running)));
     }
 
-    /// The agent ends at once, as if there were no fault. Without effect if it has ended.
+    /// Completes the call at once, as if there were no fault. Has no effect if it has ended.
     void finish(Call running) {
         Optional.ofNullable(endings.get(running))
                 .ifPresent(it -> it.end().accept(() -> ended(running, Optional.empty())));
@@ -246,7 +246,7 @@ public final class SimulatedHost {
 
     // ---- Recurring monitors.
 
-    /// Only runs that may have another result are played.
+    /// Registers a recurring monitor. Only the runs that may have a different result are simulated.
     void monitor(
             AgentCall call, Duration interval, AgentResult first, Consumer<AgentResult> report) {
         var monitor = new Monitor(call, interval, first, report);

@@ -9,11 +9,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/// The hypervisor of a simulated host. It counts rounds as QEMU 10 does: one for each pass, and after the first one more every 5 s.
+/// Simulates the [Hypervisor] of a host, so that migrations can be supervised. It counts rounds as QEMU 10 does: one for each
+/// pass over the memory, and after the first pass one more every 5 s.
 ///
-/// The first pass takes two thirds of the migration. Then the backlog of a calm guest falls steadily; that of a busy one stays.
+/// The first pass takes two thirds of the migration. Then the remaining memory of a calm guest falls steadily, while that of a
+/// busy one stays the same.
 ///
-/// @param pauses of the last migration of each busy guest; shared by all hosts
+/// @param pauses the final pause of each busy guest's last migration; shared by all hosts
 record SimulatedHypervisor(
         SimulatedHost host,
         SimulatedTime time,
@@ -25,12 +27,12 @@ record SimulatedHypervisor(
 
     private static final Duration CALM_PAUSE = Duration.ofMillis(80);
 
-    /// In bytes per millisecond.
+    /// The transfer rate in bytes per millisecond.
     private static final long RATE = 100_000;
 
     private static final long ROUND_MILLIS = 5000;
 
-    /// An agent that hangs has not begun to copy.
+    /// Returns the guest's running `migrate_to`, unless its agent hangs and so has not begun to copy.
     private Optional<SimulatedHost.Call> copying(Guest guest) {
         return host.departure(guest.resource())
                 .filter(it -> !(host.fault(it).orElse(null) instanceof Fault.Hangs));

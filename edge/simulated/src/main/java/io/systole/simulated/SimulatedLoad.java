@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// The load that the simulated hosts report. A demand takes effect at once, as if it had lasted for half an hour.
+/// Produces the load reports of the simulated hosts. A VM's CPU demand takes effect at once, as if it had lasted for half an
+/// hour.
 public final class SimulatedLoad {
     private static final int HOST_CORES = 16;
     private static final long HOST_MEMORY = 256 * 1024;
@@ -42,7 +43,7 @@ public final class SimulatedLoad {
         demands.put(vm, cores);
     }
 
-    /// To be called after each change, to see when a VM arrives.
+    /// Records when each VM arrives on another host. Call this after each change.
     void notice() {
         for (String vm : cluster.resources().machines())
             cluster.running()

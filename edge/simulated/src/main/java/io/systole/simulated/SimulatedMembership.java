@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The power of the hosts and what the cluster knows of it: joining, leaving, quorum, the election of the DC, and fencing.
+/// Simulates host power and cluster membership: booting, joining, leaving, quorum, the election of the DC, and fencing.
 public final class SimulatedMembership {
     private static final Duration BOOT = Duration.ofSeconds(30);
 
@@ -64,7 +64,7 @@ public final class SimulatedMembership {
         this.attributes = attributes;
     }
 
-    /// The host breaks down with everything on it, and stays down until it is repaired.
+    /// Switches the host off with everything on it, and keeps it down until it is repaired.
     public void breakDown(NodeName host) {
         cluster.host(host).setBroken(true);
         losePower(host);
@@ -77,8 +77,8 @@ public final class SimulatedMembership {
         host.powerOff();
         cluster.running().losePower(name, time.now());
         orphans.notice();
-        boolean wasCoordinator = controller.coordinator().filter(name::equals).isPresent();
-        if (wasCoordinator) controller.coordinatorLost();
+        boolean wasDc = controller.coordinator().filter(name::equals).isPresent();
+        if (wasDc) controller.coordinatorLost();
         time.after(TOKEN_TIMEOUT, () -> noticeLoss(name));
     }
 
@@ -159,7 +159,7 @@ public final class SimulatedMembership {
         if (cluster.isRemote(host)) leaveWhenDisconnected(host);
     }
 
-    /// No step shuts a remote node down: it goes when its connection has stopped.
+    /// Lets a remote node leave once its connection has stopped, because no step shuts it down.
     private void leaveWhenDisconnected(NodeName host) {
         if (isMember(host)) time.after(LEAVING, () -> leaveWhenDisconnected(host));
         else leave(host, () -> {});
@@ -195,12 +195,12 @@ public final class SimulatedMembership {
                 });
     }
 
-    /// Kills the host's controller, which restarts. Agents and resources on the host keep cluster.running().
+    /// Kills the host's controller, which restarts. Agents and resources on the host keep running.
     public void killController(NodeName name) {
         if (!cluster.host(name).isUp()) return;
         cluster.host(name).forgetCallers();
-        boolean wasCoordinator = controller.coordinator().filter(name::equals).isPresent();
-        if (wasCoordinator) controller.coordinatorLost();
+        boolean wasDc = controller.coordinator().filter(name::equals).isPresent();
+        if (wasDc) controller.coordinatorLost();
         else controller.lost(name);
         recordJoin(name);
         controller.changed();
@@ -244,12 +244,12 @@ public final class SimulatedMembership {
         document.write(document.now().with("have-quorum", hasQuorum ? "1" : "0"));
     }
 
-    /// From now on each attempt to fence a host fails.
+    /// Makes all further attempts to fence a host fail.
     public void breakFencing() {
         isFencingBroken = true;
     }
 
-    /// Fails if the configuration has no fence device.
+    /// Fences a host after a delay. The fencing fails if the configuration has no fence device.
     void fence(NodeName target, String action, Consumer<Boolean> whenEnded) {
         time.after(
                 FENCING,
@@ -301,7 +301,7 @@ public final class SimulatedMembership {
         controller.changed();
     }
 
-    /// The latest first.
+    /// Returns the past fencings, the latest first.
     List<PastFencing> fencings() {
         return List.copyOf(fencings.reversed());
     }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The services in the guests, and the packaged script that checks them.
+/// Simulates the services inside the guests, and the packaged script `check-guest` that runs their service checks.
 public final class SimulatedServices {
 
     /// From the start of a guest until its service answers.
@@ -27,7 +27,7 @@ public final class SimulatedServices {
     /// For how long a check is repeated after a migration.
     private static final Duration REPETITION = Duration.ofSeconds(15);
 
-    /// What the script reserves for noting a failure.
+    /// The time that the script reserves for recording a failure.
     private static final Duration NOTING = Duration.ofSeconds(5);
 
     private static final String REFUSED = "Connection refused";
@@ -36,13 +36,13 @@ public final class SimulatedServices {
     private final Set<String> fragile = new HashSet<>();
     private final Set<String> dead = new HashSet<>();
 
-    /// They don't come up at a start either.
+    /// The VMs whose service doesn't come up even after a start.
     private final Set<String> broken = new HashSet<>();
 
-    /// They have migrated since their last check.
+    /// The VMs that have migrated since their last check.
     private final Set<String> arrived = new HashSet<>();
 
-    /// Their monitors repeat the check while they are reported as unhealthy.
+    /// The VMs that have been checked. Their monitors repeat the check while they are reported as unhealthy.
     private final Set<String> checked = new HashSet<>();
 
     /// The checks that the script repeats in the background.
@@ -56,12 +56,12 @@ public final class SimulatedServices {
         this.cluster = cluster;
     }
 
-    /// The service does not survive the VM's next migration. A restart brings it back.
+    /// Lets the service die in the VM's next migration. A restart brings it back.
     public void killInMigration(String vm) {
         fragile.add(vm);
     }
 
-    /// The service is down until it is repaired.
+    /// Takes the service down until it is repaired.
     public void breakDown(String vm) {
         broken.add(vm);
     }
@@ -78,7 +78,8 @@ public final class SimulatedServices {
         return !dead.contains(vm) && !broken.contains(vm);
     }
 
-    /// Whether the VM has a check and has been started, and neither has its service answered since nor has the time for that passed.
+    /// Whether the service check of a started VM is still waiting: the service has not answered, and the timeout has not
+    /// passed.
     public boolean isAwaited(String vm) {
         return awaited.containsKey(vm) && cluster.running().runs(vm, awaited.get(vm).host());
     }
@@ -87,7 +88,7 @@ public final class SimulatedServices {
         return !awaited.isEmpty();
     }
 
-    /// From now on what only a history shows is noted within a second, as by `systoled`.
+    /// Starts recording, within a second, the failed checks that only a history shows, as `systoled` does.
     public void keepNotes() {
         cluster.watch(document -> {
             if (isNoting || !FailedCheckNotes.exist(document)) return;
@@ -114,7 +115,7 @@ public final class SimulatedServices {
         arrived.add(vm);
     }
 
-    /// How long the script makes the agent wait.
+    /// Returns how long the script makes the agent wait.
     Duration delay(AgentCall call) {
         Optional<ServiceCheck> check = check(call);
         if (check.isEmpty() || call.waitsInBackground()) return Duration.ZERO;
@@ -200,7 +201,7 @@ public final class SimulatedServices {
                         .equals(Optional.of("restart"));
     }
 
-    /// The note of an earlier failure stays.
+    /// Runs the service check on request. If the service is still down, the recorded earlier failure is kept and returned.
     Optional<FailedCheck> checkNow(String vm, NodeName host) {
         return FailedCheckNotes.noted(cluster.document()).stream()
                 .filter(it -> it.resource().equals(vm) && !isUp(vm))
@@ -208,7 +209,7 @@ public final class SimulatedServices {
                 .or(() -> check(vm, host, Occasion.OTHER));
     }
 
-    /// @return empty if it has passed
+    /// Runs the service check, and returns the failure, or empty if it has passed.
     private Optional<FailedCheck> check(String vm, NodeName host, Occasion occasion) {
         checked.add(vm);
         arrived.remove(vm);

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.PriorityQueue;
 
-/// A simulated clock: it advances only from task to task.
+/// The clock and task queue of the simulated cluster. Time advances only from task to task.
 ///
 /// Tasks due at the same instant run in the order in which they were added, so that a seed always gives the same run.
 final class SimulatedTime {
@@ -30,7 +30,7 @@ final class SimulatedTime {
         at(now.plus(delay), action);
     }
 
-    /// A time in the past means now.
+    /// Schedules a task. A time in the past means now.
     void at(Instant when, Runnable action) {
         tasks.add(new Task(when.isBefore(now) ? now : when, added++, action));
     }

@@ -18,12 +18,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
-/// Many clients of one server: `ApiLoad URL SECONDS`. 100 listen to the events and read the state every second, 20 ask for a plan
-/// every second, and meanwhile the last host is drained and refilled in turn. Prints how long the answers took, how often
-/// something failed, whether all listeners heard the same, and how much memory the server used. The times of the first seconds are
-/// left out: Java compiles.
+/// Load test for the HTTP API: `ApiLoad URL SECONDS`. 100 clients listen to the events and read the state every second, 20
+/// request a plan every second, and meanwhile the last host is drained and refilled in turn.
 ///
-/// The server is one of `systole dev --example office --speed 20 --serve`.
+/// Prints the response times, the number of failures, whether all listeners received the same events, and the server's memory
+/// use. The times of the first seconds are left out, because the JVM is still compiling.
+///
+/// Start the server with `systole dev --example office --speed 20 --serve`.
 public final class ApiLoad {
     private static final int LISTENERS = 100;
     private static final int CLIENTS = 20;
@@ -102,7 +103,7 @@ public final class ApiLoad {
         threads.add(start(() -> drainAndRefill(hosts.getLast())));
         threads.add(start(this::watchMemory));
         for (Thread thread : threads) thread.join();
-        // The last change is what all have to hear.
+        // All listeners have to receive this last change.
         String last = "load-" + System.nanoTime();
         send(
                 "POST",
@@ -140,17 +141,17 @@ public final class ApiLoad {
         }
     }
 
-    /// Nearly each question is a new one.
+    /// Requests plans, varied so that nearly every query is a new one.
     private void ask(List<String> hosts, List<String> vms, int number)
             throws IOException, InterruptedException {
         for (int i = number; !isOver(); i += CLIENTS) {
             String host = hosts.get(i % hosts.size());
             String vm = vms.get(i % vms.size());
-            String question =
+            String query =
                     "{\"%s\":[\"%s\"],\"failMigrations\":[\"%s\"]}"
                             .formatted(i % 2 == 0 ? "drain" : "lose", host, vm);
             long began = System.nanoTime();
-            send("POST", "/v1/plan", question);
+            send("POST", "/v1/plan", query);
             add(plans, began);
             Thread.sleep(BETWEEN_QUESTIONS);
         }
@@ -184,7 +185,7 @@ public final class ApiLoad {
         }
     }
 
-    /// Hears all events up to the last change. What came before all listened is left out.
+    /// Collects all events up to the last change. Those from before all clients were listening are not compared.
     private void listen() throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create(url + "/v1/events")).build();
         var response = client.send(request, BodyHandlers.ofInputStream());

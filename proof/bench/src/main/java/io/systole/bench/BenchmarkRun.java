@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 
-/// The steps to be timed, for one document.
+/// The steps that the benchmarks time for one CIB: parsing, scheduling, simulating and rendering the report.
 final class BenchmarkRun {
     private final byte[] document;
 
@@ -43,7 +43,7 @@ final class BenchmarkRun {
                         cib, depth, time, List.of(), List.of(), Policy.PACEMAKER, now(cib)));
     }
 
-    /// What the command line prints.
+    /// Returns the text that the command line prints.
     String render(SimulationReport report) {
         return ReportText.render(report, EnumSet.noneOf(ReportText.Extra.class));
     }

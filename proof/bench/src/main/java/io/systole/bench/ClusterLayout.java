@@ -5,11 +5,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/// The size of each VM, its host, and the VMs that it must avoid.
+/// Chooses the size, host, preferred host and anti-colocation of each VM in a generated cluster, from the seed of its
+/// [ClusterShape].
 ///
 /// The running VMs satisfy all constraints, so that the plan only has to empty the drained host.
 final class ClusterLayout {
-    /// What one VM needs.
+    /// The CPU and memory that a VM needs or a host offers.
     record Size(int cpu, int memory) {}
 
     private static final List<Size> SIZES =
@@ -59,17 +60,17 @@ final class ClusterLayout {
         return hostOf[vm];
     }
 
-    /// -1 if there is none.
+    /// Returns the host that the VM prefers, or -1 if there is none.
     int preferredHost(int vm) {
         return preferredHosts[vm];
     }
 
-    /// The VM with which it must not share a host; -1 if there is none.
+    /// Returns the VM with which this one must not share a host, or -1 if there is none.
     int avoidedVm(int vm) {
         return avoidedVms[vm];
     }
 
-    /// The capacity of each host.
+    /// Returns the capacity of each host.
     Size capacity() {
         int cpu = sizes.stream().mapToInt(Size::cpu).sum();
         int memory = sizes.stream().mapToInt(Size::memory).sum();
@@ -80,7 +81,7 @@ final class ClusterLayout {
         return (int) Math.ceil(total * SPARE / (shape.hosts() - 1));
     }
 
-    /// The host in standby.
+    /// Returns the host in standby.
     int drained() {
         return shape.hosts() - 1;
     }

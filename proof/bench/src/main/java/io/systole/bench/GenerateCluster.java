@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Writes a generated cluster to a file: `GenerateCluster HOSTS VMS FILE [SEED [probed|sparse|none]]`.
+/// Writes the CIB of a generated cluster to a file: `GenerateCluster HOSTS VMS FILE [SEED [probed|sparse|none]]`.
 public final class GenerateCluster {
     private GenerateCluster() {}
 

@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
-/// Writes saved inputs of a cluster with 4 hosts and 50 VMs: `GeneratePast COUNT bz2|gz FOLDER`.
+/// Generates `pe-input` files of a cluster with 4 hosts and 50 VMs for `bench/review.sh`: `GeneratePast COUNT bz2|gz FOLDER`.
 ///
-/// A simulated cluster plays one round under Pacemaker's rules, which is repeated with later times: each host is drained, with a
-/// failed migration, a crashed VM and cleanups in between.
+/// One round is simulated under the `pacemaker` policy, and then repeated with later times: each host is drained, with a failed
+/// migration, a crashed VM and cleanups in between.
 public final class GeneratePast {
     private static final Pattern GROWING =
             Pattern.compile(" (last-rc-change|execution-date|epoch)=\"(\\d+)\"");
@@ -87,15 +87,16 @@ public final class GeneratePast {
         }
     }
 
-    /// It begins with histories without a start, which would be taken for a new one each time.
+    /// Simulates one round and returns its CIBs. It begins with histories without a start, because a start would be taken for a
+    /// new one in each repetition.
     private List<String> round() {
         cluster.powerOn();
         settle();
-        List<String> machines = cluster.resources().machines();
-        machines.forEach(cluster::cleanUp);
+        List<String> vms = cluster.resources().machines();
+        vms.forEach(cluster::cleanUp);
         settle();
         inputs.clear();
-        cluster.resourceFaults().crash(machines.getLast());
+        cluster.resourceFaults().crash(vms.getLast());
         settle();
         failsNextMigration = true;
         for (SimulatedHost host : cluster.hosts()) {
@@ -106,8 +107,8 @@ public final class GeneratePast {
             cluster.change(cluster.document(), Drain.endAlone(cluster.document(), host.name()));
             settle();
         }
-        for (String machine : machines.subList(0, CLEANUPS)) {
-            cluster.cleanUp(machine);
+        for (String vm : vms.subList(0, CLEANUPS)) {
+            cluster.cleanUp(vm);
             settle();
         }
         return inputs;

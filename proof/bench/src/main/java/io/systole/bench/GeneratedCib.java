@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// Writes a generated cluster as a CIB that Pacemaker 2.1 can read too.
+/// Builds the CIB of a benchmark cluster from a [ClusterShape]. Pacemaker 2.1 can read it, too.
 ///
 /// It has stacks of ten VMs that start one after another, each VM on the storage clone; utilization; location preferences; VMs
 /// that must stay apart; a fence device per host that never runs on that host; one host in standby.
@@ -81,7 +81,7 @@ public final class GeneratedCib {
         return pairs("utilization", owner + "-utilization", values);
     }
 
-    /// In the order of their names.
+    /// Returns a set of name/value pairs, sorted by name.
     private static Element pairs(String kind, String id, Map<String, String> values) {
         var pairs = new ArrayList<Element>();
         new TreeMap<>(values)

@@ -1,6 +1,6 @@
 package io.systole.bench;
 
-/// Names in generated clusters. Hosts and VMs count from one.
+/// Forms the names of hosts, VMs and fence devices in generated clusters. Index 0 gives `xen1` or `vm1`.
 final class GeneratedNames {
 
     static final String STORAGE_CLONE = "storage-clone";
@@ -15,7 +15,7 @@ final class GeneratedNames {
         return "vm" + (vm + 1);
     }
 
-    /// The fence device of a host.
+    /// Returns the id of a host's fence device.
     static String fence(int host) {
         return "fence-" + host(host);
     }

@@ -3,9 +3,9 @@ package io.systole.bench;
 import io.systole.model.AgentName;
 import java.util.Map;
 
-/// A primitive of a generated cluster: what its configuration and its histories must agree on.
+/// Describes a primitive of a generated cluster, with the values that its configuration and its histories must agree on.
 ///
-/// @param timeoutSeconds of its monitor
+/// @param timeoutSeconds the timeout of its monitor
 record GeneratedResource(
         String id,
         AgentName agent,

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Times a host's answer to a request for checks: `PrecheckBenchmark HOSTS VMS`.
+/// Measures how long a host takes to answer a request for migration prechecks: `PrecheckBenchmark HOSTS VMS`.
 ///
 /// Each request just misses a poll, and finds a CIB that has yet to be read. The root helper runs in this process, on real definitions.
 /// Pacemaker's tools and `virsh` answer at once, and the attributes are kept in memory.

@@ -12,10 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Sends the messages of [WriteRequests] to the running scheduler daemon, as a controller does: `SendRequests FOLDER PAUSE`. Prints a
-/// line for each answer: its milliseconds, and the number of steps in its graph.
+/// Sends the messages of [WriteRequests] to the running scheduler daemon, as a controller does: `SendRequests FOLDER PAUSE`.
+/// Prints a line for each answer, with the time in milliseconds and the number of steps in its graph.
 ///
-/// A controller carries out a graph before it asks again, so a pause follows each answer, in milliseconds.
+/// A controller executes a graph before its next request, so a pause of `PAUSE` milliseconds follows each answer.
 public final class SendRequests {
     /// The buffer size of controllers before 3.0.0.
     static final int BUFFER_SIZE = 5 * 1024 * 1024;
@@ -40,7 +40,7 @@ public final class SendRequests {
         }
     }
 
-    /// It gets no answer, and keeps this program's own first calls out of the time of the first question.
+    /// Sends a greeting, which gets no answer. It keeps this program's own warm-up out of the time of the first request.
     private static void greet(IpcClient daemon) {
         MessageWriter.request(
                         HeaderLayout.UNTIL_3_0_0,
@@ -51,9 +51,9 @@ public final class SendRequests {
         var _ = daemon.event(Duration.ofMillis(200));
     }
 
-    private static void ask(IpcClient daemon, byte[] question) throws MalformedMessageException {
+    private static void ask(IpcClient daemon, byte[] request) throws MalformedMessageException {
         long start = System.nanoTime();
-        daemon.send(question);
+        daemon.send(request);
         byte[] answer = daemon.event(TIMEOUT).orElseThrow();
         long nanos = System.nanoTime() - start;
         String text =

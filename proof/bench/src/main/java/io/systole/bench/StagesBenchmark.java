@@ -23,9 +23,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/// Times each stage from reading a document to a simulated transition. Each stage starts with the result of the one before.
+/// A JMH benchmark of each stage from parsing a CIB to a simulated transition. Each stage starts with the result of the one
+/// before.
 ///
-/// `observe` is the part of `schedule` that only interprets the document; `simulate` is everything after reading.
+/// `observe` is the part of `schedule` that only interprets the CIB; `simulate` is everything after parsing.
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

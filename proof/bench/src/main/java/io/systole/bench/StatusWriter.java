@@ -17,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Writes the status section: all hosts are online, and everything runs where the layout says.
+/// Builds the status section of a generated CIB: all hosts are online, and everything runs where the [ClusterLayout] says.
 ///
 /// Operations carry digests of their parameters, so that a scheduler has to compare them, as in a real cluster.
 final class StatusWriter {

@@ -14,8 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Times what no scheduler could save, for a message of [WriteRequests]: `TransportTiming FILE`. It is compressed and decompressed by the
-/// library that Pacemaker uses, and sent to a service that answers at once.
+/// Measures the messaging overhead that any scheduler has for a message of [WriteRequests]: `TransportTiming FILE`. The message
+/// is compressed and decompressed by the library that Pacemaker uses, and sent to a service that answers at once.
 public final class TransportTiming {
     private TransportTiming() {}
 
@@ -30,13 +30,13 @@ public final class TransportTiming {
         try (var in = message.text().open()) {
             in.transferTo(OutputStream.nullOutputStream());
         }
-        long unpacked = System.nanoTime();
+        long decompressed = System.nanoTime();
         System.out.printf(
                 "  a question of %.1f MB: packing %.0f ms, transport %.1f ms, unpacking %.0f ms%n",
                 text.length() / 1e6,
                 (compressed - start) / 1e6,
                 transport(frame, MessageWriter.receipt(message)) / 1e6,
-                (unpacked - compressed) / 1e6);
+                (decompressed - compressed) / 1e6);
     }
 
     private static long transport(byte[] frame, byte[] receipt) throws InterruptedException {

@@ -11,7 +11,7 @@ import io.systole.scheduler.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.ArrayList;
 
-/// Load reports for a generated cluster: every fourth host is full, because of a few busy VMs.
+/// Adds uneven load reports to a generated cluster, for benchmarks: every fourth host is full, because of a few busy VMs.
 final class UnevenLoad {
     private static final Instant NOW = Instant.parse("2026-01-05T08:00:00Z");
 
@@ -47,7 +47,7 @@ final class UnevenLoad {
         return cluster.with(DaemonReports.NONE.with(ReportAttributes.ofLoads(reports)));
     }
 
-    /// A generated cluster has a host in standby.
+    /// Removes the standby attribute that one host of a generated cluster has.
     private static Element online(Element element) {
         return element.withChildren(
                 element.children().stream()

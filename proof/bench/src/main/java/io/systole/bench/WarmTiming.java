@@ -18,9 +18,9 @@ import java.util.function.IntSupplier;
 
 /// Times a complete run on a warm JVM: `WarmTiming FILE SECONDS plan|decide|simulate|why|balance`. Prints the median in milliseconds.
 ///
-/// - `plan` is what the command line does after its start: read the document, schedule, and print the report;
-/// - `decide` schedules a document that has been read already, as a daemon or a what-if does;
-/// - `why` bans the last VM from all hosts, decides, and explains why it stops, with the trials of its remedies;
+/// - `plan` is what the command line does after its start: read the CIB, schedule, and print the report;
+/// - `decide` schedules a CIB that has been read already, as a daemon or a what-if does;
+/// - `why` bans the last VM from all hosts, decides, and explains why it stops, with the simulations of its remedies;
 /// - `balance` plans the balancing of a cluster in which a quarter of the hosts are full;
 /// - `simulate` is `plan` with the plan carried out in a simulation.
 ///
@@ -95,7 +95,7 @@ public final class WarmTiming {
         return CibValues.changingConstraints(document, it -> it.adding(ban));
     }
 
-    /// The duration of each run, sorted.
+    /// Repeats the work for the given time, and returns the duration of each run, sorted.
     private static long[] repeat(IntSupplier work, long nanos) {
         long begin = System.nanoTime();
         var times = new long[1024];

@@ -17,10 +17,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 
-/// Writes what a controller asks on an eventful day, as messages for [SendRequests]: `WriteRequests HOSTS VMS FOLDER`. There is a
-/// directory for each policy.
+/// Writes the scheduler requests that a controller would send on an eventful day, as messages for [SendRequests]:
+/// `WriteRequests HOSTS VMS FOLDER`. There is a directory for each policy.
 ///
-/// Each document is the one before with its plan carried out, and with the next event.
+/// Each CIB is the previous one with its plan carried out and the next event applied.
 public final class WriteRequests {
     private static final Instant NOW = Instant.ofEpochSecond(Long.parseLong(StatusWriter.NOW));
 
@@ -58,8 +58,8 @@ public final class WriteRequests {
         }
     }
 
-    /// A host is lost, which is what a new DC asks first; all is calm; the host returns; another one is drained; it is back in
-    /// service; all is calm.
+    /// Returns the events, one per request: a host is lost (the first request of a new DC); nothing changes; the host returns;
+    /// another one is drained; it is back in service; nothing changes.
     private static List<List<Modification>> events(ClusterShape shape) {
         int inStandby = new ClusterLayout(shape).drained();
         String lost = GeneratedNames.host(shape.hosts() - 1);
@@ -91,7 +91,7 @@ public final class WriteRequests {
                                                                 policy))));
     }
 
-    /// A controller does not indent.
+    /// Returns the XML of a request, without indentation, as a controller sends it.
     private static String question(int number, Element document) {
         return ("<q t=\"crmd\" subt=\"request\" crm_task=\"pe_calc\" crm_sys_to=\"pengine\" crm_sys_from=\"crmd\""
                         + " reference=\"%d\" version=\"%s\"><crm_xml>%s</crm_xml></q>")

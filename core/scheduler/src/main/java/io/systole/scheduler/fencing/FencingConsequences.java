@@ -16,8 +16,8 @@ import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 
-/// Plans what the fencing of a node means for resources: it stops everything that runs there, and starts that need
-/// fencing wait for it, on any node.
+/// Applies the fencing of a node to the resources' actions: stops and demotions on that node become pseudo-actions, and starts
+/// that need fencing wait for it, on any node.
 final class FencingConsequences {
     private final PlanDraft draft;
     private final Situation situation;

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Plans fencings and shutdowns, node by node.
+/// Decides which nodes are fenced or shut down, and plans these actions and their order.
 public final class FencingPlanner {
     private final PlanDraft draft;
     private final FencingRequests fencingRequests;
@@ -46,12 +46,12 @@ public final class FencingPlanner {
 
     private void plan() {
         boolean anyManaged = anyManaged();
-        Optional<Action> coordinatorDown = Optional.empty();
+        Optional<Action> dcDown = Optional.empty();
         var fencings = new ArrayList<Action>();
         var shutdowns = new ArrayList<Action>();
         for (Node node : situation.inventory().nodes()) {
             NodeCondition condition = assignment.of(node);
-            boolean isCoordinator = situation.coordinator().filter(node::equals).isPresent();
+            boolean isDc = situation.coordinator().filter(node::equals).isPresent();
             if (node.isGuest()) {
                 if (condition.contact().needsReset() && anyManaged && situation.canFence(node))
                     resetGuest(node);
@@ -60,7 +60,7 @@ public final class FencingPlanner {
             if (anyManaged && condition.unclean() && situation.canFence(node)) {
                 if (waitsForEvacuation(node)) continue;
                 Action fence = fenceNode(node);
-                if (isCoordinator) coordinatorDown = Optional.of(fence);
+                if (isDc) dcDown = Optional.of(fence);
                 else {
                     if (!options.concurrentFencing() && !fencings.isEmpty()) {
                         draft.order(side(fencings.getLast()), side(fence), OrderFlag.PLAIN);
@@ -73,20 +73,21 @@ public final class FencingPlanner {
                     && !assignment.holds().existOn(node)
                     && !hasGuestWithoutStop(node)) {
                 Action shutdown = shutDown(node);
-                if (isCoordinator) coordinatorDown = Optional.of(shutdown);
+                if (isDc) dcDown = Optional.of(shutdown);
                 else shutdowns.add(shutdown);
             }
         }
-        if (coordinatorDown.isPresent())
-            coordinatorLast(coordinatorDown.get(), fencings, shutdowns);
+        if (dcDown.isPresent())
+            coordinatorLast(dcDown.get(), fencings, shutdowns);
     }
 
-    /// The node is evacuated before it is fenced, and a resource can't leave it yet.
+    /// Whether the node is to be evacuated before it is fenced, and a resource can't leave it yet.
     private boolean waitsForEvacuation(Node node) {
         return assignment.of(node).isBeingEvacuated() && assignment.holds().existOn(node);
     }
 
-    /// The plan has no stop there that the shutdown could wait for: it finishes a migration to the node, or leaves a stray guest alone.
+    /// Whether the node has a guest without a stop that the shutdown could wait for, because the plan finishes a migration to
+    /// the node or leaves a stray guest alone.
     private boolean hasGuestWithoutStop(Node node) {
         if (!situation.inventory().policy().has(Behavior.WAIT_BEFORE_SHUTDOWN)) return false;
         return situation.inventory().all().stream()
@@ -100,7 +101,7 @@ public final class FencingPlanner {
         return false;
     }
 
-    /// The coordinator goes last, because it carries out the transition.
+    /// Orders the fencing or shutdown of the DC last, because the DC carries out the transition.
     private void coordinatorLast(Action down, List<Action> fencings, List<Action> shutdowns) {
         if (down.is(Task.SHUTDOWN))
             for (Action shutdown : shutdowns)
@@ -154,15 +155,15 @@ public final class FencingPlanner {
         consequences.plan(node, reset);
     }
 
-    /// Pacemaker waits for one stop. But a VM that is stopped on two hosts may run on either, and resources inside may
-    /// start elsewhere only after both stops.
+    /// Returns the stops that fence a guest node. Pacemaker waits for only one. But a VM that is stopped on two hosts may run
+    /// on either, so the resources inside may start elsewhere only after both stops.
     private List<Action> stopsOf(Primitive vm) {
         return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
                 ? draft.all(vm, Task.STOP)
                 : draft.newest(vm, Task.STOP).stream().toList();
     }
 
-    /// All resources leave the node before it shuts down. One that can't be stopped keeps the node up.
+    /// Plans the shutdown, after all resources have left the node. One that can't be stopped keeps the node up.
     private Action shutDown(Node node) {
         Action shutdown =
                 draft.clusterAction("do_shutdown-" + node.name(), Task.SHUTDOWN, Optional.of(node));

@@ -1,7 +1,7 @@
 /// Decides which nodes are fenced or shut down, and in which order.
 ///
-/// Reads the situation, the assignment, and the demands for fencing with their reasons; adds what a fencing implies for
-/// all that runs on the node.
+/// This stage reads the situation, the assignment, and the requests for fencing with their reasons. It also applies each
+/// fencing to the resources that run on the node.
 @NullMarked
 package io.systole.scheduler.fencing;
 

@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Adapts a transition graph to Pacemaker's own controller.
+/// Adapts a transition graph for execution by Pacemaker's controller in a live cluster.
 ///
-/// The graph gets the controller's version, and a number by which the controller distinguishes its results from those of other
-/// transitions. Under `continuity` the numbers of the steps contain what the next plan has to know.
+/// The graph gets the controller's feature set, and a transition number by which the controller distinguishes its results from
+/// those of other transitions. Under `continuity` the step numbers also encode notes for the next plan.
 public final class ControllerGraph {
-    /// Otherwise the controller asks again only after a quarter of an hour, but a plan may be the first of several.
+    /// The delay for `recheck-by`. By default the controller calls the scheduler again only after 15 minutes, but a plan may be
+    /// the first of several.
     private static final Duration SOON = Duration.ofSeconds(2);
 
     private final String featureSet;
@@ -40,12 +41,12 @@ public final class ControllerGraph {
     public static TransitionGraph withFencingFirst(TransitionGraph graph, Instant now) {
         if (!graph.hasWork()) return graph;
         long soon = now.plus(SOON).getEpochSecond();
-        long asked =
+        long requested =
                 graph.header("recheck-by")
                         .map(text -> LenientParser.integer(text).orElse(soon))
                         .orElse(soon);
         var header = new LinkedHashMap<>(graph.header());
-        header.put("recheck-by", Long.toString(Math.min(asked, soon)));
+        header.put("recheck-by", Long.toString(Math.min(requested, soon)));
         var synapses = new ArrayList<Synapse>(graph.synapses().size());
         for (boolean fences : new boolean[] {true, false})
             for (Synapse synapse : graph.synapses())

@@ -17,7 +17,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/// Draws the transition as a diagram, with the actions that were left out.
+/// Builds a [GraphDiagram] of a plan, with a box for each action and an arrow for each order. It includes the actions that are
+/// not in the transition.
 public final class GraphDiagramWriter {
     private final Situation situation;
     private final Assignment assignment;
@@ -29,7 +30,7 @@ public final class GraphDiagramWriter {
         this.assignment = assignment;
     }
 
-    /// @param graph written from the same plan just before
+    /// @param graph the graph that has just been written from the same plan
     public static GraphDiagram draw(
             ActionPlan plan, TransitionGraph graph, Situation situation, Assignment assignment) {
         var writer = new GraphDiagramWriter(situation, assignment);

@@ -5,7 +5,7 @@ import io.systole.scheduler.situation.Situation;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/// The attributes of the whole transition: limits and timeouts as configured.
+/// Builds the header attributes of a transition graph, such as `batch-limit` and `cluster-delay`, from the cluster options.
 final class GraphHeader {
     private GraphHeader() {}
 

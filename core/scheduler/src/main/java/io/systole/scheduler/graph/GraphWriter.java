@@ -16,7 +16,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Writes the chosen actions as a transition graph, in the order of choosing, each with the actions it waits for.
+/// Converts an [ActionPlan] to a [TransitionGraph]: one step for each chosen action, in the order in which they were chosen,
+/// with the steps that it waits for.
 public final class GraphWriter {
     private final ActionPlan plan;
     private final Assignment assignment;
@@ -40,7 +41,8 @@ public final class GraphWriter {
     public static TransitionGraph write(
             ActionPlan plan, Situation situation, Assignment assignment) {
         var writer = new GraphWriter(plan, situation, assignment);
-        // First, because evaluating the parameters of the steps must not influence `recheck-by`.
+        // The header comes first, because evaluating the parameters of the steps must not influence
+        // `recheck-by`.
         var header = GraphHeader.of(situation);
         for (PlannedAction action : plan.chosen()) writer.write(action);
         return new TransitionGraph(header, writer.synapses, writer.hopeless());
@@ -68,7 +70,7 @@ public final class GraphWriter {
         synapses.add(new Synapse(synapses.size(), priority, steps.write(action, arrives), before));
     }
 
-    /// Steps that others wait for and that are not in the graph.
+    /// Returns the steps that others wait for, but that are not in the graph.
     private List<Step> hopeless() {
         var missing = (BitSet) accepted.clone();
         missing.andNot(written);

@@ -5,7 +5,7 @@ import io.systole.model.LenientParser;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
-/// The limit on live migrations that a node takes part in at once: `migration-limit`.
+/// Determines the `migration-limit` of a transition: how many live migrations a node may take part in at once.
 ///
 /// Without the option there is no limit under `pacemaker`, and a limit of two under `continuity`: there all resources
 /// of a chain migrate at the same time, and would overload the network. Zero or less means no limit.

@@ -19,7 +19,7 @@ final class RemoteRoutes {
         this.assignment = assignment;
     }
 
-    /// The cluster node that has the connection to the remote node when the step runs.
+    /// Returns the cluster node that has the connection to the remote node when the step runs.
     Optional<Node> router(PlannedAction action) {
         Node node = action.node().orElseThrow();
         if (!node.isPacemakerRemote() || action.is(Task.FENCE) || node.connection().isEmpty())
@@ -34,7 +34,7 @@ final class RemoteRoutes {
         return goesBefore(taskOf(action)) && !resumes ? now : later;
     }
 
-    /// The node on which the guest runs when the action happens.
+    /// Returns the node on which the guest runs when the action happens.
     Optional<Node> physicalHost(PlannedAction action) {
         Node node = action.node().orElseThrow();
         if (!node.isGuest() || node.launcher().isEmpty()) return Optional.empty();

@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/// Parameters and meta-attributes of a step, by name.
+/// Collects the attributes of a step in the transition graph: the resource's parameters and the `CRM_meta_*` attributes, sorted
+/// by name.
 final class StepAttributes {
     private static final String FEATURE_SET = "3.20.5";
 

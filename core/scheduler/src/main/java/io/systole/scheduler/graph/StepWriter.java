@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 
-/// Turns an action into a step, with its node, parameters and the names by which executors know it.
+/// Converts a [PlannedAction] to a [Step] of the transition graph, with its node, its parameters and the names by which
+/// Pacemaker's executors know it.
 final class StepWriter {
     private final Situation situation;
     private final Assignment assignment;
@@ -127,7 +128,7 @@ final class StepWriter {
                 "primitive", id, longId, agent.standard(), agent.provider(), agent.type());
     }
 
-    /// The nodes that the step is expected to bring down.
+    /// Returns the ids of the nodes that the step is expected to bring down.
     private List<String> downed(PlannedAction action, boolean arrives) {
         if (action.node().isEmpty()) return List.of();
         Node node = action.node().get();

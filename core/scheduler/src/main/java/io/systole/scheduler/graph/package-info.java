@@ -1,6 +1,6 @@
 /// Writes the settled plan as a transition graph: numbers the steps, and adds nodes, parameters and routes.
 ///
-/// Makes no decisions.
+/// This package makes no scheduling decisions.
 @NullMarked
 package io.systole.scheduler.graph;
 

@@ -20,10 +20,11 @@ import io.systole.scheduler.situation.ResourceActivity;
 import java.util.HashMap;
 import java.util.Optional;
 
-/// Plans the thorough check after a live migration, which only the `continuity` policy makes.
+/// Plans the in-depth monitor that checks a resource after its live migration (`migration-check`). Only the `continuity` policy
+/// has it.
 ///
-/// A resource that asks for it is checked after `migrate_from`, and everything that waits for its start on the target
-/// waits for the check, too. If the transition was aborted before the check, it is made later.
+/// The monitor runs after `migrate_from`, and everything that waits for the resource's start on the target waits for it, too.
+/// If the transition is aborted before the monitor, a later plan makes up for it.
 public final class ArrivalMonitorPlanner {
     private ArrivalMonitorPlanner() {}
 
@@ -39,7 +40,7 @@ public final class ArrivalMonitorPlanner {
                     .ifPresent(check -> plan(draft, resource, move, activity, check));
     }
 
-    /// Whether its result neither replaces that of the migration nor can reset the host.
+    /// Whether the monitor's result can neither replace that of the migration nor reset the host.
     private static boolean isHarmless(Inventory inventory, Primitive resource) {
         return inventory.cib().pacemaker().recordsMigrationsSeparately()
                 && !OperationOptions.of(

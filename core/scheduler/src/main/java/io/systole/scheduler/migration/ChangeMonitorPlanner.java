@@ -20,24 +20,26 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Plans the [ChangeMonitor], and passes on from step to step that a resource has not been started since its change.
+/// Plans the [ChangeMonitor], which can replace the restart after a parameter change (`on-change=keep`). Also marks the
+/// resource's actions, so that later plans know that it has not been started since the change.
 public final class ChangeMonitorPlanner {
     private ChangeMonitorPlanner() {}
 
-    /// A resource that is between two nodes is not asked for: the steps that settle its migration have the new parameters.
+    /// Plans the monitor, unless the resource is between two nodes: the steps that settle its migration have the new
+    /// parameters.
     public static void plan(
-            PlanDraft draft, Situation situation, Primitive resource, Node node, int question) {
+            PlanDraft draft, Situation situation, Primitive resource, Node node, int checkNumber) {
         var activity = situation.of(resource);
         boolean isMigrating = activity.pending().filter(it -> it.task().isMigration()).isPresent();
         if (activity.active().size() > 1 || activity.isLocationUncertain() || isMigrating) return;
-        Action check = check(draft, situation, resource, node, question);
+        Action check = check(draft, situation, resource, node, checkNumber);
         for (Task then : List.of(Task.MIGRATE_TO, Task.PROMOTE, Task.DEMOTE, Task.STOP))
             draft.order(ActionOrder.side(check), ActionOrder.side(resource, then), OrderFlag.PLAIN);
     }
 
-    /// Starts the recurring monitor that settles a [InconclusiveChange].
+    /// Starts the recurring monitor that settles an [InconclusiveChange].
     public static void confirm(
-            PlanDraft draft, Situation situation, Primitive resource, Node node, int question) {
+            PlanDraft draft, Situation situation, Primitive resource, Node node, int checkNumber) {
         var probe =
                 OperationOptions.of(
                         situation.inventory(),
@@ -46,7 +48,7 @@ public final class ChangeMonitorPlanner {
                         Interval.ONCE,
                         Optional.of(node));
         Action monitor = draft.another(resource, Task.MONITOR, InconclusiveChange.INTERVAL, node);
-        monitor.setMeta(ChangeMonitor.NAME, Integer.toString(question));
+        monitor.setMeta(ChangeMonitor.NAME, Integer.toString(checkNumber));
         monitor.setMeta("timeout", Long.toString(probe.timeout().toMillis()));
         monitor.setMeta("start-delay", "0");
         // It is expected to fail, which must neither leave it pending nor be counted.
@@ -55,11 +57,11 @@ public final class ChangeMonitorPlanner {
     }
 
     static Action check(
-            PlanDraft draft, Situation situation, Primitive resource, Node node, int question) {
+            PlanDraft draft, Situation situation, Primitive resource, Node node, int checkNumber) {
         String key = resource.id() + "_" + ChangeMonitor.NAME + "_0";
         Action check = draft.obtainKeyed(resource, key, Task.MONITOR, node, Necessity.REQUIRED);
-        check.setMeta(ChangeMonitor.NAME, Integer.toString(question));
-        if (question != ChangeMonitor.REMINDER || situation.of(resource).change().isKept())
+        check.setMeta(ChangeMonitor.NAME, Integer.toString(checkNumber));
+        if (checkNumber != ChangeMonitor.REMINDER || situation.of(resource).change().isKept())
             check.setMeta(ChangeMonitor.KEPT, "1");
         if (situation.of(resource).role() == Role.PROMOTED)
             check.setMeta("op_target_rc", Integer.toString(ExitCode.PROMOTED));
@@ -78,8 +80,8 @@ public final class ChangeMonitorPlanner {
             var activity = situation.of(resource);
             if (!activity.change().isKept() && !drift.needsCheck(resource)) continue;
             action.setMeta(ChangeMonitor.KEPT, "1");
-            // A host that rightly said "not running" would forget the parameters of what may have
-            // arrived.
+            // A host that correctly reported "not running" would forget the parameters of a VM that
+            // may have arrived.
             if (activity.isLocationUncertain()
                     && action.is(Task.MONITOR)
                     && !action.isRecurring()

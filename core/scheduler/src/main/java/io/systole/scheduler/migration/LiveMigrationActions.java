@@ -17,7 +17,7 @@ import io.systole.scheduler.situation.Situation;
 /// Plans a live migration: `migrate_to` on the source, `migrate_from` on the target, the stop that cleans up the
 /// source, and a pseudo-start for actions that wait until the resource is up on the target.
 ///
-/// The stop and the start exist for every move; here they only become part of the migration.
+/// Every move has a stop and a start; this class only makes them part of the migration.
 public final class LiveMigrationActions {
     private final PlanDraft draft;
     private final Primitive resource;

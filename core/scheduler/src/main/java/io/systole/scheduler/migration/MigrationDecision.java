@@ -16,7 +16,8 @@ import java.util.Optional;
 
 /// Decides whether a resource moves, and whether it can migrate live.
 ///
-/// As in Pacemaker, a live migration is not prevented by a changed definition, and of the target's states only by "unclean".
+/// As in Pacemaker, a changed definition does not prevent a live migration, and the only state of the target that does is
+/// "unclean".
 public final class MigrationDecision {
     private final Situation situation;
     private final Assignment assignment;
@@ -74,7 +75,7 @@ public final class MigrationDecision {
         return Optional.empty();
     }
 
-    /// Pacemaker plans a migration onto that copy.
+    /// Whether the resource is already active on the target, and stays so. Pacemaker would plan a migration onto that copy.
     private boolean keepsCopyOn(Node to, Primitive resource, ResourceActivity activity) {
         return situation.inventory().policy().has(Behavior.RESPECT_STRAY_GUESTS)
                 && resource.options().multipleActive() == MultipleActive.STOP_UNEXPECTED

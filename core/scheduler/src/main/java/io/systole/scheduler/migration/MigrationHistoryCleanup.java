@@ -22,13 +22,13 @@ import java.util.List;
 /// in several places, and its scheduler would restart it. After the deletion the resource is probed again, and nothing
 /// is interrupted. All nodes delete their histories at once, because half of a migration would be misread.
 ///
-/// Nothing is deleted unless it will be learned again: where no probe follows, a running VM would count as stopped.
+/// Histories are deleted only if a probe follows, because otherwise a running VM would count as stopped.
 public final class MigrationHistoryCleanup {
     private MigrationHistoryCleanup() {}
 
-    /// To be called when nothing else is to be done.
+    /// Plans the deletions. Call this only when the cluster has nothing else to do.
     ///
-    /// @return the deletions, and what [RememberedParameters] adds to them
+    /// @return the deletions, and the monitors that [RememberedParameters] adds
     public static List<Action> planDeletions(PlanDraft draft, Discovery discovery) {
         Situation situation = discovery.situation();
         var deletions = new ArrayList<Action>();
@@ -98,8 +98,8 @@ public final class MigrationHistoryCleanup {
         return false;
     }
 
-    /// The target has a history of the resource, but no `migrate_from`: it has lost its earlier history with its
-    /// controller.
+    /// Whether the target has a history of the resource, but no `migrate_from`, because it lost its earlier history together
+    /// with its controller.
     private static boolean isArrivalMissing(
             OperationHistory source, List<OperationHistory> histories) {
         return source.entries().stream()

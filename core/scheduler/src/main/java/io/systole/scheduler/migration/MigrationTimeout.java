@@ -14,7 +14,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// How long the operations of a live migration may take. [TransferTimeout] has the formula for `migrate_to` and `migrate_from`.
+/// Sets the timeouts of the operations of a live migration. [TransferTimeout] has the formula for `migrate_to` and
+/// `migrate_from`.
 ///
 /// The stop that cleans up after a migration gets at least a minute, too. If it fails, the node is fenced although the VM
 /// runs elsewhere, and while a node is being drained a stop can take longer than usual.
@@ -31,8 +32,10 @@ public final class MigrationTimeout {
         if (!limit.equals(configured)) set(action, limit.toMillis());
     }
 
-    /// @param chosen the actions of the transition. Only now it is certain which stops are clean-ups: a resource that
-    ///               can't migrate after all is stopped within the configured time
+    /// Raises the timeout of each stop that cleans up after a migration to at least a minute.
+    ///
+    /// @param chosen the actions of the transition. Only they show for certain which stops are clean-ups: a resource that can't
+    ///     migrate after all is stopped within the configured time
     public static void setOnCleanUps(List<Action> chosen, Policy policy) {
         if (!policy.has(Behavior.GROW_MIGRATION_TIMEOUT)) return;
         Set<Resource> arriving = new HashSet<>();

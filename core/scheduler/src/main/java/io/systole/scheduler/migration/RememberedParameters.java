@@ -16,17 +16,18 @@ import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
 
-/// Sees to it that each host knows the present parameters of a resource with `on-change=keep`, before the next change.
+/// Ensures that each host's controller has the current parameters of a resource with `on-change=keep` before they change again.
+/// [MigrationHistoryCleanup] uses it.
 ///
-/// A host stops a resource with the parameters of its own last start, or of its last probe that ended as expected.
-/// Arrivals and recurring monitors don't count. So after a migration it may have long outdated ones, and after a
-/// clean-up none: it would take the new ones, and leave the former guest running.
+/// A host stops a resource with the parameters of its own last start, or of its last probe that ended as expected. Arrivals by
+/// migration and recurring monitors don't count. So after a migration the host may have outdated parameters, and after a
+/// clean-up none. In that case it would stop with the new ones, and leave the former guest running.
 final class RememberedParameters {
     private final Situation situation;
     private final Primitive resource;
     private final List<OperationHistory> histories;
 
-    /// @param histories those of the resource
+    /// @param histories the resource's histories on all nodes
     RememberedParameters(
             Situation situation, Primitive resource, List<OperationHistory> histories) {
         this.situation = situation;
@@ -51,7 +52,7 @@ final class RememberedParameters {
                         : List.of();
     }
 
-    /// Its host must keep the former parameters for the stop.
+    /// Whether a restart is pending, for whose stop the host must keep the former parameters.
     private boolean awaitsRestart(OperationHistory history) {
         return history.sinceStart().reversed().stream()
                 .filter(it -> !it.interval().isRecurring() && !it.isLastFailure())
@@ -62,7 +63,8 @@ final class RememberedParameters {
                                         && !ChangeMonitor.confirms(it)));
     }
 
-    /// The nodes whose histories have former parameters. For such an arrival Pacemaker's scheduler would also restart it.
+    /// Returns the nodes whose histories have former parameters. Pacemaker's scheduler would also restart the resource because
+    /// of an arrival with such parameters.
     List<Node> outdated() {
         return histories.stream()
                 .filter(it -> it.entries().stream().anyMatch(entry -> isOutdated(entry, it.node())))
@@ -82,7 +84,8 @@ final class RememberedParameters {
         };
     }
 
-    /// Tells the host of the resource its parameters, if that has found it by surprise or is about to forget it.
+    /// Plans a monitor that gives the resource's host the current parameters, if a probe there had an unexpected result or its
+    /// history is about to be deleted.
     Optional<Action> planReminder(PlanDraft draft, List<Action> deletions) {
         for (OperationHistory history : histories) {
             Node node = history.node();
@@ -103,7 +106,8 @@ final class RememberedParameters {
         return Optional.empty();
     }
 
-    /// A failed `migration-check` counts, too: it has replaced the entry that showed what the host remembers.
+    /// Whether the entry is a probe with an unexpected result. A failed `migration-check` counts, too, because it has replaced
+    /// the entry that showed which parameters the host remembers.
     private static boolean isSurprise(HistoryEntry entry) {
         return entry.isProbe()
                 && entry.isCompleted()

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The content of a clone's notifications: the role of each instance, and which instances start, stop, or change their
-/// role in this transition.
+/// Computes the `notify_*` meta-attributes of a clone's notifications: the role of each instance, and which instances start,
+/// stop, or change their role in this transition.
 final class NotificationContent {
     private record Entry(Primitive instance, @Nullable Node node) {
         String nodeName() {
@@ -93,7 +93,7 @@ final class NotificationContent {
         return lists.containsKey(task.toString());
     }
 
-    /// The name/value pairs that every notification has.
+    /// Returns the meta-attributes that every notification has.
     Map<String, String> pairs() {
         var pairs = new LinkedHashMap<String, String>();
         for (String name : List.of("stop", "start", "demote", "promote", "active"))
@@ -126,7 +126,7 @@ final class NotificationContent {
         return words(sorted(list).stream().map(entry -> entry.instance().id()).toList());
     }
 
-    /// By instance name, then node id; each instance once.
+    /// Returns a list sorted by instance name, then node id, with each instance once.
     private List<Entry> sorted(String list) {
         var seen = new LinkedHashMap<String, Entry>();
         lists.getOrDefault(list, List.of()).stream()

@@ -4,7 +4,8 @@ import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Resource;
 
-/// The points in time around an operation at which instances are notified, or have all been notified.
+/// The four phases of clone notifications: `pre` and `post` an operation, each followed by its confirmation, when all instances
+/// have been notified.
 enum NotificationPhase {
     PRE("pre"),
     PRE_CONFIRMED("confirmed-pre"),
@@ -25,7 +26,7 @@ enum NotificationPhase {
         return this == POST || this == POST_CONFIRMED;
     }
 
-    /// The point at which all instances have answered.
+    /// Returns the phase in which all instances have answered this notification.
     NotificationPhase confirmation() {
         return isPost() ? POST_CONFIRMED : PRE_CONFIRMED;
     }
@@ -34,7 +35,7 @@ enum NotificationPhase {
         return this == PRE || this == POST ? Task.NOTIFY : Task.NOTIFIED;
     }
 
-    /// The operation itself before it runs, and its completion afterwards.
+    /// Returns the task that the phase announces: the task itself before the operation, its completion afterwards.
     TaskName operation(TaskName task) {
         return isPost() ? task.completion() : task;
     }

@@ -8,13 +8,13 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The points in time around one operation at which instances are notified, as far as the draft has them.
+/// The pseudo-actions that mark the [NotificationPhase]s around one operation of a clone, as far as the draft has them.
 record NotificationPhases(Map<NotificationPhase, Action> points) {
     NotificationPhases {
         points = new EnumMap<>(points);
     }
 
-    /// The points that the draft has around a task of this resource.
+    /// Looks up the pseudo-actions around a task of this resource.
     static NotificationPhases around(PlanDraft draft, Resource resource, TaskName task) {
         var points = new EnumMap<NotificationPhase, Action>(NotificationPhase.class);
         for (NotificationPhase phase : NotificationPhase.values()) {

@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Plans the notifications of clones that ask for them.
+/// Plans the notifications that clones with `notify=true` get before and after starts, stops, promotions and demotions.
 public final class Notifications {
     private static final int INFINITY = 1_000_000;
     private static final List<TaskName> TASKS = List.of(Task.START, Task.STOP);
@@ -25,8 +25,7 @@ public final class Notifications {
 
     private Notifications() {}
 
-    /// Adds four points in time around each of these operations of the clone: before, before-confirmed, after,
-    /// after-confirmed.
+    /// Adds a pseudo-action for each [NotificationPhase] around each of these operations of the clone.
     public static void planMilestones(PlanDraft draft, Clone clone, List<TaskName> tasks) {
         if (!clone.options().notifies()) return;
         for (TaskName task : tasks) around(draft, clone, task);
@@ -102,8 +101,8 @@ public final class Notifications {
         return action;
     }
 
-    /// If a fencing stops the instance, nothing is announced before. The other instances are notified when the node is
-    /// down.
+    /// Plans the notifications for an instance that is stopped by fencing. Nothing is announced before; the other instances are
+    /// notified when the node is down.
     public static void planAfterFencing(
             Planning planning, Primitive instance, Node node, Action fence) {
         var draft = planning.draft();
@@ -139,8 +138,8 @@ public final class Notifications {
                 .write(Task.STOP, new NotificationPhases(points), pairs, true);
     }
 
-    /// Adds the notifications of the single instances. Called when the clone's actions get into the transition, because
-    /// all operations are known only then.
+    /// Adds the notifications of the individual instances. This is called when the clone's actions are chosen for the
+    /// transition, because all operations are known only then.
     public static void planForInstances(Planning planning, Clone clone) {
         var draft = planning.draft();
         if (!clone.options().notifies()) return;

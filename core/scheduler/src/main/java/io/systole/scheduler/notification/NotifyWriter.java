@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Adds the notifications of the single instances of a clone.
+/// Adds the `notify` operations of a clone's individual instances to the draft, between the pseudo-actions that [Notifications]
+/// has planned.
 final class NotifyWriter {
     private static final int INFINITY = 1_000_000;
 
@@ -57,7 +58,7 @@ final class NotifyWriter {
             });
     }
 
-    /// The operations themselves get the same name/value pairs.
+    /// Copies the notification's meta-attributes to the starts, stops, promotions and demotions themselves.
     private void addToOperations(Primitive primitive, Map<String, String> pairs) {
         for (Action action : draft.actionsOf(primitive)) {
             if (action.isOptional() || action.node().isEmpty()) continue;

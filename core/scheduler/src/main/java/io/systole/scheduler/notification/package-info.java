@@ -1,7 +1,7 @@
-/// Notifies clone instances of what is about to happen to the others, and of what has happened.
+/// Plans the notifications that inform clone instances of what is about to happen to the others, and of what has happened.
 ///
-/// Adds the milestones of notifications together with the clone's own, and the single notifications when the plan is
-/// settled and all operations are known.
+/// The pseudo-actions of notifications are added together with the clone's own. The individual notifications follow when the
+/// plan is settled and all operations are known.
 @NullMarked
 package io.systole.scheduler.notification;
 

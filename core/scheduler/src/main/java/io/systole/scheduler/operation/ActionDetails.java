@@ -14,7 +14,8 @@ import io.systole.scheduler.plan.PlanDraft;
 import java.util.Map;
 import java.util.Optional;
 
-/// Gives new actions their timeouts and other options, and what they have to wait for.
+/// Supplies new actions of a [PlanDraft] with their configured timeouts, parameters and other options, and with their need for
+/// quorum or fencing.
 public final class ActionDetails implements PlanDraft.Details {
     private final Inventory inventory;
     private final Assignment assignment;

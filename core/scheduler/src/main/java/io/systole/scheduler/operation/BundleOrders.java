@@ -14,8 +14,8 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.plan.OrderFlag;
 
-/// Adds a bundle's orders: its address starts before the container, and that before the resource inside, all between
-/// the bundle's milestones.
+/// Adds the implicit orders of a bundle: the IP address starts before the container, and the container before the resource
+/// inside, all between the bundle's milestones (pseudo-actions such as "start" and "running").
 final class BundleOrders {
     private final LifecycleOrders lifecycle;
 

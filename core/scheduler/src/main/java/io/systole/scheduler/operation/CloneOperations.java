@@ -10,7 +10,7 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import java.util.List;
 
-/// Plans the operations of a clone's instances, and the milestones that follow from them.
+/// Plans the operations of a clone's instances, and the clone's milestones: the pseudo-actions before and after them.
 final class CloneOperations {
     private CloneOperations() {}
 
@@ -22,7 +22,7 @@ final class CloneOperations {
         if (clone.isPromotable()) roles(planning, clone, instances);
     }
 
-    /// Adds start and stop of a clone (or of a bundle, whose instances are its containers) and their completion.
+    /// Adds the milestones start, running, stop and stopped of a clone, or of a bundle, whose instances are its containers.
     ///
     /// The stop of a clone that only loses instances is *migratable*: resources that depend on it may migrate live. If
     /// an instance moves or restarts anywhere, it is not.
@@ -65,7 +65,7 @@ final class CloneOperations {
         return required ? Necessity.REQUIRED : Necessity.OPTIONAL;
     }
 
-    /// Which tasks the instances really have.
+    /// Collects the tasks that are required for at least one instance.
     private static final class PlannedTasks {
         private final PlanDraft draft;
         private boolean starting;

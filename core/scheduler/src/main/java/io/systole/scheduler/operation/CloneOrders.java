@@ -17,7 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Adds a clone's orders: its instances act between its milestones, one after the other if it is `ordered`.
+/// Adds the implicit orders of a clone: its instances start, stop and change roles between the clone's milestones
+/// (pseudo-actions such as "start" and "running"), one after the other if it is `ordered`.
 final class CloneOrders {
     private final LifecycleOrders lifecycle;
 
@@ -63,7 +64,7 @@ final class CloneOrders {
         return instances;
     }
 
-    /// The sequence in which a promotable collective restarts. Also used for bundles.
+    /// Adds the sequence in which a promotable clone or bundle restarts.
     void restartOrders(Resource collective) {
         lifecycle.order(collective, STOPPED, collective, START, OrderFlag.PLAIN);
         lifecycle.order(collective, STOPPED, collective, PROMOTE, OrderFlag.PLAIN);

@@ -41,19 +41,19 @@ public final class ConfigurationChanges {
         for (Difference difference : planning.drift().differences()) changes.plan(difference);
     }
 
-    /// Does the same for definitions that could be compared only after containers had got their hosts.
+    /// Plans the actions for definitions that can be compared only after bundle containers have been assigned to hosts.
     public static void planDeferred(Planning planning) {
         var drift = planning.drift();
         var changes = new ConfigurationChanges(planning);
-        for (DeferredComparison open : drift.open()) {
+        for (DeferredComparison deferred : drift.open()) {
             var host =
-                    open.connection()
+                    deferred.connection()
                             .launcher()
                             .flatMap(container ->
                                     planning.assignment()
                                             .node(container)
                                             .or(() -> planning.situation().currentNode(container)));
-            for (Difference difference : drift.settle(open, host)) changes.plan(difference);
+            for (Difference difference : drift.settle(deferred, host)) changes.plan(difference);
         }
     }
 
@@ -66,9 +66,9 @@ public final class ConfigurationChanges {
             case Difference.RestartNeeded(var resource, var task, var interval) ->
                     draft.obtain(resource, task, interval, Optional.empty(), Necessity.REQUIRED)
                             .setReason(ActionReason.Own.DEFINITION_CHANGED);
-            case Difference.CheckNeeded(var resource, var node, int question) -> {
+            case Difference.CheckNeeded(var resource, var node, int checkNumber) -> {
                 if (assignment.node(resource).isPresent())
-                    ChangeMonitorPlanner.plan(draft, situation, resource, node, question);
+                    ChangeMonitorPlanner.plan(draft, situation, resource, node, checkNumber);
             }
             case Difference.Doubted(var resource, var node, var doubt) -> {
                 if (doubt.stage() == InconclusiveChange.Stage.UNCONFIRMED
@@ -95,7 +95,7 @@ public final class ConfigurationChanges {
         }
     }
 
-    /// A restart waits while a resource that the cluster can't stop needs it.
+    /// Whether a restart is postponed, because a resource that the cluster can't stop needs this one.
     private boolean isPutOff(Difference difference) {
         return difference instanceof Difference.RestartNeeded
                 && assignment

@@ -16,7 +16,8 @@ import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.situation.Situation;
 import org.jspecify.annotations.Nullable;
 
-/// Adds a group's orders: members start one after the other and stop in reverse, between the group's milestones.
+/// Adds the implicit orders of a group: members start one after the other and stop in reverse, between the group's milestones
+/// (pseudo-actions such as "start" and "running").
 final class GroupOrders {
     private final Situation situation;
     private final LifecycleOrders lifecycle;

@@ -34,8 +34,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Adds the orders that every resource has by its kind: it stops before it starts, a group starts member by member, an
-/// instance starts between its clone's start and "running".
+/// Adds the implicit orders that resources have without any constraint: a resource stops before it starts, a group starts
+/// member by member, and an instance starts between its clone's "start" and "running".
 public final class LifecycleOrders {
     private static final OrderFlags CAPACITY = OrderFlags.of(OrderFlag.SAME_NODE_OR_TARGET);
 
@@ -75,7 +75,7 @@ public final class LifecycleOrders {
         }
     }
 
-    /// A collective stops before it starts, unless its instances may start elsewhere before they stop.
+    /// Orders a group or clone to stop before it starts, unless its instances may start elsewhere before they stop.
     void stopsBeforeStarting(Collective collective) {
         boolean frees =
                 collective instanceof Clone clone
@@ -152,7 +152,7 @@ public final class LifecycleOrders {
         }
     }
 
-    /// The point in time at which everything that leaves the node has left it.
+    /// Returns the pseudo-action that marks when all resources that leave the node have left it.
     private Action freed(Node node) {
         return freedByNode.computeIfAbsent(node, this::makeFreed);
     }

@@ -11,7 +11,8 @@ import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.planning.Planning;
 
-/// Plans the operations of a resource and everything below it, then the milestones of collectives.
+/// Plans the starts, stops and role changes of all resources, and the milestones (pseudo-actions such as "running") of groups,
+/// clones and bundles.
 public final class OperationPlanner {
     static final int INFINITY = 1_000_000;
 

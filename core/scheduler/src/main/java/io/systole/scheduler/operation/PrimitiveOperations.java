@@ -25,7 +25,8 @@ import io.systole.scheduler.situation.ResourceActivity;
 import java.util.List;
 import java.util.Optional;
 
-/// Plans the operations of one primitive.
+/// Plans the operations that take one primitive from its current node and role to the assigned ones, including its monitors and
+/// live migration.
 ///
 /// A resource that stays where it is gets an optional stop and start all the same, which orders can turn into a
 /// restart.
@@ -85,8 +86,9 @@ final class PrimitiveOperations {
                 draft, resource, move, activity, planning.situation().inventory());
     }
 
-    /// Fencing deletes the record of its migration, and a paused copy that is left by then would be taken for it. So that copy's
-    /// stop must not wait for dependants, which may wait for the fencing.
+    /// Whether the resource is active only on lost hosts. Fencing deletes the record of its migration, and a paused copy that
+    /// is still left by then would be mistaken for the resource. So that copy's stop must not wait for dependants, which may
+    /// wait for the fencing.
     private boolean isLostWithItsHost() {
         var situation = planning.situation();
         return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
@@ -96,7 +98,8 @@ final class PrimitiveOperations {
                                 situation.of(it).isClean() || situation.of(it).isBeingEvacuated());
     }
 
-    /// Once the failed resource is stopped, a paused copy that is left elsewhere would be taken for it.
+    /// Stops the leftovers of a migration before the failed resource itself. Otherwise a paused copy elsewhere would be
+    /// mistaken for the resource.
     private void stopLeftoversFirst() {
         if (!activity.failed()
                 || !planning.situation()
@@ -224,7 +227,8 @@ final class PrimitiveOperations {
             draft.obtain(resource, Task.START, node, need);
         }
         if (node.isPresent() && isExpected(node.get(), restarting)) start.setPseudo(true);
-        // What was stopped with a disabled VM must not start because someone runs that by hand.
+        // Resources that were stopped with a disabled VM must not start because someone runs that
+        // VM by hand.
         if (activity.migration() instanceof MigrationState.Stray
                 && resource.targetRole() == Role.STOPPED) start.setRunnable(false);
     }
@@ -250,14 +254,14 @@ final class PrimitiveOperations {
         }
     }
 
-    /// Never UNKNOWN: without a decision, it follows from whether the resource has a node.
+    /// Returns the next role, never `UNKNOWN`: if none was decided, it follows from whether the resource has a node.
     private static Role nextRole(Assignment assignment, Primitive resource) {
         Role next = assignment.nextRole(resource);
         if (next != Role.UNKNOWN) return next;
         return assignment.node(resource).isPresent() ? Role.STARTED : Role.STOPPED;
     }
 
-    /// A node is lost if a resource has to be stopped there, and the node is offline.
+    /// Requests fencing if a resource has to be stopped on a node that is offline.
     private void fenceIfUnreachable(Action stop) {
         Node node = stop.node().orElseThrow();
         var condition = planning.assignment().of(node);

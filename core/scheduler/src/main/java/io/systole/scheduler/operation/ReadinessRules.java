@@ -12,7 +12,7 @@ import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
-/// Decides whether an operation can run: its node must be available, and what it has to wait for must be possible.
+/// Decides whether an operation can run: its node must be available and, if it needs quorum, `no-quorum-policy` must allow it.
 public final class ReadinessRules implements Readiness {
     private static final Verdict IMPOSSIBLE = new Verdict.Blocked(Optional.empty());
     private static final Verdict READY = new Verdict.Ready(false);

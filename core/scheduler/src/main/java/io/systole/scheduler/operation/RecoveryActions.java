@@ -13,17 +13,18 @@ import io.systole.scheduler.situation.RecoveryNeed;
 import java.util.List;
 import java.util.Optional;
 
-/// Adds the actions that the status has shown to be necessary, before anything else is planned.
+/// Turns each [RecoveryNeed] into actions, such as a fencing, the stop of a failed resource or the clearing of expired
+/// failures. This happens before the resources' other actions are planned.
 public final class RecoveryActions {
     private RecoveryActions() {}
 
-    public static void plan(Planning planning, List<? extends RecoveryNeed> findings) {
-        for (RecoveryNeed finding : findings) plan(planning, finding);
+    public static void plan(Planning planning, List<? extends RecoveryNeed> needs) {
+        for (RecoveryNeed need : needs) plan(planning, need);
     }
 
-    private static void plan(Planning planning, RecoveryNeed finding) {
+    private static void plan(Planning planning, RecoveryNeed need) {
         var draft = planning.draft();
-        switch (finding) {
+        switch (need) {
             case RecoveryNeed.FencingWanted demand -> planning.fencingRequests().request(demand);
             case RecoveryNeed.StopWanted(var resource, var node) ->
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);

@@ -9,7 +9,7 @@ import io.systole.model.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The elementary steps that lead from one role to another.
+/// The operations that take a resource from one role to another.
 enum RoleSteps {
     STOP,
     START,
@@ -19,7 +19,7 @@ enum RoleSteps {
     /// @param leadsTo the role after the step
     record RoleChange(RoleSteps step, Role leadsTo) {}
 
-    /// Ends early where no step leads any further.
+    /// Returns the steps from `role` to `target`. The list ends early where no step leads any further.
     static List<RoleChange> from(Role role, Role target) {
         var changes = new ArrayList<RoleChange>(3);
         Role at = role;

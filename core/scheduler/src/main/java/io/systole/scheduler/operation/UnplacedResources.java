@@ -5,7 +5,8 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.planning.Planning;
 
-/// Stops resources that got no node. Actions that were planned for them before can't run.
+/// Adjusts the actions already planned for resources that were assigned no node: their stops become required, and their starts
+/// and monitors can't run.
 public final class UnplacedResources {
     private UnplacedResources() {}
 

@@ -1,8 +1,8 @@
 /// Plans how resources change their roles: starts, stops, promotions, demotions, restarts, recovery, and the milestones
 /// of collectives.
 ///
-/// Reads the situation and the assignment, writes into the draft. These are only requests: what is finally required and
-/// can run is settled by `ordering`.
+/// This stage reads the situation and the assignment, and writes into the draft. Its actions are only requests: `ordering`
+/// settles which are finally required and can run.
 @NullMarked
 package io.systole.scheduler.operation;
 

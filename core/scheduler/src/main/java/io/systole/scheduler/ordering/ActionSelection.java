@@ -22,8 +22,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Chooses the actions of the transition, and the actions that each of them waits for: resource by resource, newest
-/// action first, then the actions without a resource.
+/// Selects the actions of a settled draft that go into the transition, and the actions that each of them waits for. It proceeds
+/// resource by resource, newest action first, and ends with the actions without a resource.
 ///
 /// The sequence matters. A clone's notifications are created when its turn comes, so actions chosen earlier do not wait
 /// for actions that become necessary only then.
@@ -52,7 +52,7 @@ public final class ActionSelection {
                 it -> situation.of(it).failed() && !assignment.isManaged(it));
     }
 
-    /// @return the chosen actions, in the order of choosing
+    /// Returns the chosen actions, in the order in which they were chosen.
     public static List<Action> choose(Planning planning) {
         var selection = new ActionSelection(planning);
         for (Resource resource : planning.assignment().topLevel()) selection.consider(resource);
@@ -82,7 +82,8 @@ public final class ActionSelection {
         }
     }
 
-    /// A managed resource on the same node, whose own stop waits for one that is blocked.
+    /// Whether both are stops on a node that shuts down, and the first is of a managed resource, so that it only waits for a
+    /// blocked stop.
     private boolean isOnlyHeldUp(Action stop, Action then) {
         return then.is(Task.STOP)
                 && stop.node().equals(then.node())
@@ -119,7 +120,7 @@ public final class ActionSelection {
         }
     }
 
-    /// Tells remote nodes that their maintenance mode has changed.
+    /// Adds the pseudo-action that informs remote nodes of a change of their maintenance mode.
     private void showMaintenance() {
         for (Node node : situation.inventory().nodes()) {
             var condition = assignment.of(node);

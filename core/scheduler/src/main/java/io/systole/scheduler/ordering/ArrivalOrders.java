@@ -16,7 +16,8 @@ import io.systole.scheduler.situation.Situation;
 import java.util.Collections;
 import java.util.List;
 
-/// Orders the start or arrival of a dependant after the instances that it will use. For `web`, which migrates to xen2:
+/// Orders the start or incoming migration of a dependant after only those instances of its dependency that it will use. This is
+/// one of the rules of [DependencyOrders]. For `web`, which migrates to xen2:
 ///
 /// ```
 /// disk start on xen2 ─┬─> web arrives            disk start on xen2 ─> web arrives
@@ -49,7 +50,7 @@ record ArrivalOrders(
                             new Event(server, supplier.task()),
                             dependant,
                             dispensable ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS) : flags);
-                    // It may keep running without, but not start without.
+                    // It may keep running without the dependency, but not start without it.
                     if (dispensable
                             && flags.has(OrderFlag.GATE)
                             && !(supplier.resource() instanceof Clone)
@@ -90,7 +91,7 @@ record ArrivalOrders(
         }
     }
 
-    /// It must not begin to use an instance on its target that is about to go.
+    /// Makes the dependant wait until instances that are leaving its target have gone, so that it does not begin to use them.
     private void awaitLeavingInstances(Event supplier, Primitive user) {
         Node to = assignment.node(user).orElseThrow();
         if (situation.of(user).active().contains(to)) return;
@@ -103,8 +104,9 @@ record ArrivalOrders(
                         OrderFlag.YIELDS);
     }
 
-    /// A VM that runs without the first resource keeps running while that stays down; [RestartsAfterBoot] restarts it when that comes
-    /// up. No resource is restarted because an instance starts on its node, or is blocked there, while other instances stay up.
+    /// Whether the dependant may keep running regardless of this instance. A VM that runs without its dependency keeps running
+    /// while that stays down; [RestartsAfterBoot] restarts it when the dependency comes up. No resource is restarted because an
+    /// instance starts on its node, or is blocked there, while other instances stay up.
     private boolean isDispensable(Event supplier, Primitive server, Primitive user, Node to) {
         if (!canGoOn(user)) return false;
         boolean ofClone = supplier.resource() instanceof Clone;
@@ -127,7 +129,7 @@ record ArrivalOrders(
                         .anyMatch(it -> it.isClean() || it.isBeingEvacuated());
     }
 
-    /// An instance that moves to the dependant's target from a node other than the dependant's.
+    /// Whether a clone instance moves to the dependant's target from a node other than the dependant's.
     private boolean arrivesFromElsewhere(Event supplier, Primitive server, Primitive user) {
         return supplier.resource() instanceof Clone
                 && isUpElsewhere(server, user)

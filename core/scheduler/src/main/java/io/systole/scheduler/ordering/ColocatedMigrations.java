@@ -14,7 +14,8 @@ import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.plan.PlanDraft;
 import java.util.Optional;
 
-/// Live migrations under `continuity`: a mandatory colocation holds on the way, too, even without an ordering.
+/// Adds orders that keep a mandatory colocation satisfied during a live migration, even without an ordering constraint. Only
+/// the `continuity` policy has them.
 ///
 /// The migration may fail, so the resource's partner stays on the source until it has left. On the target the
 /// partner is ready before it arrives. Partners that both migrate live stay up, and don't wait for each other.

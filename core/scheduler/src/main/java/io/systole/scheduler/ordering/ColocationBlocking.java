@@ -59,25 +59,25 @@ final class ColocationBlocking {
     /// started: either the partner has not been running beside it, or the partner is blocked and stays where it is.
     private boolean goesOnWithout(Resource dependent, Resource primary) {
         return situation.inventory().policy().has(Behavior.KEEP_BESIDE_BLOCKED)
-                && dependent instanceof Primitive runs
-                && runs.isMigratable()
+                && dependent instanceof Primitive primitive
+                && primitive.isMigratable()
                 && (situation.of(primary).blocked()
                         || Collections.disjoint(
-                                situation.of(primary).active(), situation.of(runs).active()))
+                                situation.of(primary).active(), situation.of(primitive).active()))
                 && assignment
-                        .node(runs)
+                        .node(primitive)
                         .map(List::of)
-                        .filter(situation.of(runs).active()::equals)
+                        .filter(situation.of(primitive).active()::equals)
                         .isPresent();
     }
 
-    /// Blocks a collective before its children, because the last blocked child spreads it further, with the child's
-    /// name as the reason. Before the propagation runs nothing is updated, so that the reported reason is the
-    /// colocation, not an order.
+    /// Makes the dependent's actions unrunnable. A group or clone is blocked before its children, because the last blocked
+    /// child spreads the block further, with its name as the reason. Before the propagation runs nothing is updated, so that
+    /// the reported reason is the colocation, not an order.
     private void block(
             Resource dependent, TaskName task, Action because, RequirementPropagation propagation) {
         Resource primary = because.resource().orElseThrow();
-        // A half-done migration is finished, even while the partner is being looked for.
+        // A half-done migration is finished, even while the partner's location is uncertain.
         boolean arrives =
                 situation.of(primary).isLocationUncertain()
                         && situation.of(dependent).halfDone().isPresent();

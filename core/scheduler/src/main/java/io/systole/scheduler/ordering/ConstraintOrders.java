@@ -15,7 +15,7 @@ import io.systole.scheduler.planning.Planning;
 import java.util.List;
 import java.util.Optional;
 
-/// Adds the configured orderings to the draft, in their order of configuration.
+/// Translates the ordering constraints into orders of the draft plan, in the sequence in which they are configured.
 public final class ConstraintOrders {
     private ConstraintOrders() {}
 
@@ -38,6 +38,8 @@ public final class ConstraintOrders {
         }
     }
 
+    /// Adds a *gate*: a pseudo-action that can run if at least the ordering's minimum of `firsts` can.
+    ///
     /// @param thens events that wait for the gate
     static void addGate(
             PlanDraft draft, Ordering.AtLeast ordering, List<Event> firsts, List<Event> thens) {

@@ -16,7 +16,8 @@ import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.situation.Situation;
 import java.util.Set;
 
-/// Orders the stop or departure of a dependant before the stops of the instances that it uses. For `web` on xen1:
+/// Orders the stop or outgoing migration of a dependant before the stops of only those instances of its dependency that it
+/// uses. This is one of the rules of [DependencyOrders]. For `web` on xen1:
 ///
 /// ```
 /// web leaves ─┬─> disk stop on xen1            web leaves ─> disk stop on xen1
@@ -29,7 +30,8 @@ record DepartureOrders(
         ServingInstances serving,
         InstanceHandover handover,
         MinimumOrders minima) {
-    /// If it needs one of them on arrival, too, and that can't run on both nodes, the dependant can't move live.
+    /// Adds the orders for one dependant. It can't migrate live if it also needs one of these instances on its target, and that
+    /// instance can't run on both nodes at once.
     void add(Ordering.Pair pair, Event dependant, Event supplier) {
         OrderFlags flags = ConstraintOrders.flags(pair.force(), dependant.task());
         if (!(dependant.resource() instanceof Primitive user) || !situation.of(user).isActive()) {
@@ -59,8 +61,8 @@ record DepartureOrders(
                 flags.has(OrderFlag.PULLS_FIRST) ? flags.with(OrderFlag.LEAVES_FIRST) : flags;
         boolean startsAfterOthers = startsAfterOthers(supplier, arriving);
         for (Primitive server : leaving) {
-            // A failed instance can't be held, so what stays on top of it restarts, and then uses
-            // another.
+            // A failed instance can't be held, so a dependant that stays on its node restarts, and
+            // then uses another instance.
             boolean restarts =
                     servedBy == ServedBy.OTHER_NODES
                             && minimum.isEmpty()

@@ -13,15 +13,16 @@ import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.planning.Planning;
 
-/// Orderings under `continuity`: a running resource depends only on the instances it uses.
+/// Translates ordering constraints under the `continuity` policy, where a running resource depends only on the instances that
+/// it uses.
 ///
-/// Until it has left its node, it uses the instance there. Before it arrives on its target, it needs the instance
-/// there. Instances on other nodes don't matter. Without an instance on its node, or if a minimum is enough, it depends
-/// on the instances that stay up; if too few do, on the whole first resource, as under `pacemaker`. Members of a group
-/// are treated separately.
+/// Until the resource has left its node, it uses the instance there. Before it arrives on its target, it needs the instance
+/// there. Instances on other nodes don't matter. Without an instance on its node, or if a minimum is enough, it depends on the
+/// instances that stay up; if too few do, on the whole dependency, as under `pacemaker`. Members of a group are treated
+/// separately.
 ///
-/// A resource that doesn't run yet waits for the whole first resource, because nothing is interrupted by that. The
-/// rules are in [ArrivalOrders], [DepartureOrders], [MinimumOrders] and, for bundles, [ReplicaOrders].
+/// A resource that doesn't run yet waits for the whole dependency, because that interrupts nothing. The rules are in
+/// [ArrivalOrders], [DepartureOrders], [MinimumOrders] and, for bundles, [ReplicaOrders].
 final class DependencyOrders {
     private final EventOrders orders;
     private final KeptDuringMove keptDuringMove;

@@ -7,12 +7,12 @@ import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import java.util.function.Predicate;
 
-/// Stops a resource that gives way to another only after the fencing, which that other one has to wait for. If the fencing fails, the
-/// stop would have been in vain.
+/// Delays the stop of a resource that is displaced by another one until after the fencing that the other one has to wait for.
+/// If the fencing fails, the stop would have been needless.
 public final class DisplacedAfterFencing {
     private DisplacedAfterFencing() {}
 
-    /// @param isDisplaced also true for what stops with a displaced resource
+    /// @param isDisplaced whether a resource is displaced, or stops together with one that is
     public static ActionPlan order(ActionPlan plan, Predicate<Primitive> isDisplaced) {
         var fencings = plan.chosen().stream().filter(PlannedAction::isFencing).toList();
         if (fencings.isEmpty()) return plan;

@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The properties of an action in an order. For a group, clone or bundle they follow from the actions of its children.
+/// Whether an action counts as required, runnable and migratable when an order is applied to it. For a group, clone or bundle,
+/// this is derived from the actions of its children.
 ///
 /// If the order has a node, a clone's action is required only if an instance on that node requires it. So a start
 /// elsewhere doesn't restart dependants here. The action is runnable if that of any instance is.
@@ -36,7 +37,7 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
             this.assignment = assignment;
         }
 
-        /// In an order whose other action is on the given node.
+        /// Returns the properties for an order whose other action is on the given node.
         EffectiveAction seenFrom(Optional<Node> node, Action action) {
             var whole = of(action);
             if (node.isEmpty() || !(action.resource().orElse(null) instanceof Clone)) return whole;
@@ -44,8 +45,8 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
             return new EffectiveAction(there.required, whole.runnable, there.migratable);
         }
 
-        /// In an order without a node. Cached until an action changes, because all instances and all dependants of a
-        /// clone ask for the clone's action.
+        /// Returns the properties for an order without a node. They are cached until an action changes, because all instances
+        /// and all dependants of a clone query the clone's action.
         EffectiveAction of(Action action) {
             if (action.resource().orElse(null) instanceof Primitive) return stored(action);
             var last = computed.get(action);
@@ -134,7 +135,7 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
         }
     }
 
-    /// The task of an action; of a notification, the task that it announces.
+    /// Returns the task of an action or, for a notification, the task that it announces.
     static TaskName taskOf(Action action) {
         int at = action.key().lastIndexOf("_notify_");
         if (at < 0) return action.task();
@@ -143,7 +144,7 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
         return TaskName.of(end < 0 ? rest : rest.substring(0, end));
     }
 
-    /// The instances of a bundle: its containers, or, for roles and notifications, the resources inside them.
+    /// Returns the instances of a bundle: its containers or, for roles and notifications, the resources inside them.
     static List<Resource> instancesOf(Bundle bundle, TaskName task) {
         boolean containers =
                 switch (task) {

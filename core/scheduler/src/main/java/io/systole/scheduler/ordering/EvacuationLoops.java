@@ -13,8 +13,8 @@ import io.systole.scheduler.situation.Situation;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Keeps live migrations away from a node, which come before its fencing, from waiting for anything that comes after
-/// the fencing. (Orders that rule out a live migration have been applied before.)
+/// Breaks ordering cycles when a node is evacuated before it is fenced: the live migrations away from it must not wait for
+/// anything that comes after the fencing. (Orders that rule out a live migration have been applied before.)
 ///
 /// If a migration waits for capacity on its target, the resources that free it don't wait for failed resources that
 /// stop with the fenced node. Clone instances don't wait for other instances that stop with it.
@@ -68,8 +68,8 @@ record EvacuationLoops(
         }
     }
 
-    /// The pseudo-action before the stops of a clone's instances. Instances on the fenced node wait for the fencing
-    /// themselves.
+    /// Whether this is the pseudo-action before the stops of a clone's instances. Instances on the fenced node wait for the
+    /// fencing themselves.
     private static boolean precedesInstanceStops(Action action) {
         return action.is(Task.STOP) && action.resource().orElse(null) instanceof Clone;
     }

@@ -12,7 +12,8 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 
-/// Adds orders between the events that constraints name.
+/// Adds orders to the draft between [Event]s, the resource and task on each side of an ordering constraint. The rules of
+/// [DependencyOrders] share it.
 record EventOrders(PlanDraft draft, Situation situation) {
     void add(Event first, Event then, OrderFlag flag, OrderFlag... more) {
         add(first, then, OrderFlags.of(flag, more));
@@ -25,19 +26,20 @@ record EventOrders(PlanDraft draft, Situation situation) {
                 flags);
     }
 
-    /// An order after a cloned group, or after a bundle with notifications, would wait only for its beginning.
+    /// Makes `then` wait for the completion of `first`. An order after a cloned group, or after a bundle with notifications,
+    /// would otherwise wait only for its beginning.
     void awaitEnd(Event first, Event then) {
         if (first.resource() instanceof Primitive || !first.comesUp() || !then.comesUp()) return;
         var end = first.task().equals(Task.START) ? Task.RUNNING : Task.PROMOTED;
         add(new Event(first.resource(), end), then, OrderFlag.PLAIN, OrderFlag.YIELDS);
     }
 
-    /// The parts of a dependant, separately if any of them runs.
+    /// Splits a dependant's event into those of its parts, if any of them runs.
     List<Event> dependants(Event event) {
         return situation.of(event.resource()).isActive() ? event.parts() : List.of(event);
     }
 
-    /// An optional order is dropped where it can't be kept.
+    /// Adds [OrderFlag#YIELDS] for an optional ordering, so that it is dropped where it can't be kept.
     static OrderFlags withYield(OrderFlags flags, Ordering.Pair pair) {
         return pair.force() == Force.OPTIONAL ? flags.with(OrderFlag.YIELDS) : flags;
     }

@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/// Orders between two clones or bundles with `interleave=true`: each instance depends only on the instance on its node.
+/// Applies an order between two clones or bundles with `interleave=true`, so that each instance depends only on the other one's
+/// instance on its node.
 final class InterleavedOrders {
     private final PlanDraft draft;
     private final Situation situation;
@@ -45,13 +46,13 @@ final class InterleavedOrders {
     ///
     /// @return whether a relation was added, or an instance without the partner it needs was kept from running
     boolean relate(Action first, Action then, OrderFlag flag, BiConsumer<Action, Action> rule) {
-        boolean present = first.key().endsWith("_stopped_0") || first.key().endsWith("_demoted_0");
+        boolean current = first.key().endsWith("_stopped_0") || first.key().endsWith("_demoted_0");
         boolean changed = false;
         for (Resource instance : instances(then.resource().orElseThrow())) {
-            var neighbour = neighbour(first.resource().orElseThrow(), instance, present);
+            var neighbour = neighbour(first.resource().orElseThrow(), instance, current);
             if (neighbour.isEmpty()) {
                 boolean needed = flag == OrderFlag.GATE || flag == OrderFlag.PULLS_THEN;
-                if (!present && needed) changed |= withhold(instance);
+                if (!current && needed) changed |= withhold(instance);
                 continue;
             }
             var one = comesFirst(neighbour.get(), EffectiveAction.taskOf(first));
@@ -104,21 +105,21 @@ final class InterleavedOrders {
         };
     }
 
-    private Optional<Resource> neighbour(Resource collective, Resource instance, boolean present) {
+    private Optional<Resource> neighbour(Resource collective, Resource instance, boolean current) {
         var candidates = instances(collective);
-        var node = nodeOf(instance, present);
-        if (node.isPresent()) return on(node.get(), candidates, present);
+        var node = nodeOf(instance, current);
+        if (node.isPresent()) return on(node.get(), candidates, current);
         for (Node allowed : assignment.preferredNodes(instance)) {
-            var found = on(allowed, candidates, present);
+            var found = on(allowed, candidates, current);
             if (found.isPresent()) return found;
         }
         return Optional.empty();
     }
 
-    private Optional<Resource> on(Node node, List<Resource> candidates, boolean present) {
+    private Optional<Resource> on(Node node, List<Resource> candidates, boolean current) {
         for (Resource candidate : candidates) {
             if (!isBlocked(candidate)
-                    && nodeOf(candidate, present).filter(node::equals).isPresent()) {
+                    && nodeOf(candidate, current).filter(node::equals).isPresent()) {
                 return Optional.of(candidate);
             }
         }
@@ -131,9 +132,9 @@ final class InterleavedOrders {
         return false;
     }
 
-    /// The single node on which an instance runs (`present`) or will run.
-    private Optional<Node> nodeOf(Resource instance, boolean present) {
-        if (!present) return commonTarget(instance);
+    /// Returns the single node on which an instance runs (if `current`) or will run.
+    private Optional<Node> nodeOf(Resource instance, boolean current) {
+        if (!current) return commonTarget(instance);
         var active = situation.of(instance).active();
         return active.size() == 1 ? Optional.of(active.getFirst()) : Optional.empty();
     }

@@ -12,23 +12,23 @@ import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
-/// Orderings with `on-move=keep`: the dependant keeps running during a planned move of the first resource. Only the
-/// sequence remains, if both act anyway.
+/// Weakens ordering constraints with `on-move=keep`, so that the dependant keeps running during a planned move of its
+/// dependency. Only the sequence remains, if both have actions anyway.
 ///
-/// If the first resource has failed or is stopped for good, the ordering holds in full. If some of several firsts are
+/// If the dependency has failed or is stopped for good, the ordering holds in full. If a minimum of several dependencies is
 /// enough, that many must keep running.
 record KeptDuringMove(Situation situation, Constraints constraints, Assignment assignment) {
-    /// The remaining flags, if the dependant keeps running.
+    /// Returns the weakened flags if the dependant keeps running, or empty if the ordering holds in full.
     Optional<OrderFlags> flags(Ordering.Pair pair) {
         boolean inverse =
                 pair.force() == Ordering.Force.MANDATORY_INVERSE
                         || pair.force() == Ordering.Force.RESTARTING_INVERSE;
         Resource dependant = (inverse ? pair.first() : pair.then()).resource();
-        boolean asked =
+        boolean applies =
                 constraints.onMove(pair.constraintId(), dependant) == OnMove.KEEP
                         && goesOn(pair.first().resource())
                         && goesOn(pair.then().resource());
-        if (!asked) return Optional.empty();
+        if (!applies) return Optional.empty();
         return switch (pair.force()) {
             case MANDATORY, ONE_WAY, RESTARTING -> Optional.of(OrderFlags.of(OrderFlag.PLAIN));
             case MANDATORY_INVERSE, RESTARTING_INVERSE ->
@@ -37,16 +37,16 @@ record KeptDuringMove(Situation situation, Constraints constraints, Assignment a
         };
     }
 
-    /// Whether a dependant keeps running: as many of the firsts as it needs run well now and will run afterwards, if
-    /// only elsewhere.
+    /// Whether a dependant keeps running, because as many dependencies as it needs are healthy and will still run after the
+    /// transition, possibly elsewhere.
     boolean isKept(Ordering.AtLeast ordering, Resource dependant) {
         if (constraints.onMove(ordering.constraintId(), dependant) != OnMove.KEEP
                 || !goesOn(dependant)) return false;
-        long going = ordering.firsts().stream().filter(first -> goesOn(first.resource())).count();
-        return going >= ordering.minimum();
+        long running = ordering.firsts().stream().filter(first -> goesOn(first.resource())).count();
+        return running >= ordering.minimum();
     }
 
-    /// It runs, has not failed, and will run afterwards.
+    /// Whether the resource runs, has not failed, and will run after the transition.
     private boolean goesOn(Resource resource) {
         var parts = resource.primitives();
         return parts.stream().anyMatch(this::staysUp)

@@ -12,8 +12,8 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.plan.Relation;
 import java.util.List;
 
-/// Live migrations under `continuity`: `migrate_to` waits for everything that a start on the target would have to wait
-/// for there, which is unfencing, and stops of resources it must not run beside.
+/// Makes `migrate_to` wait until the target is ready, as a start there would: for its unfencing, and for the stops of resources
+/// that the VM must not run beside. Only the `continuity` policy adds these orders.
 ///
 /// The VM runs on the target before its pseudo-start, so waiting before that would be too late. Two VMs that swap
 /// places wait for each other; the next planning round resolves that.
@@ -24,14 +24,14 @@ record LiveArrivals(PlanDraft draft, Assignment assignment) {
 
     private void add(Primitive resource) {
         if (!(draft.moveOf(resource) instanceof MoveKind.Live(var from, var to, var _))) return;
-        var leave = draft.newest(resource, Task.MIGRATE_TO, from);
+        var migrateTo = draft.newest(resource, Task.MIGRATE_TO, from);
         var start = draft.newest(resource, Task.START, to);
-        if (leave.isEmpty() || start.isEmpty()) return;
+        if (migrateTo.isEmpty() || start.isEmpty()) return;
         for (Relation relation : List.copyOf(start.get().before())) {
             if (preparesNode(relation, to))
-                draft.relate(relation.other(), leave.get(), OrderFlag.PLAIN);
+                draft.relate(relation.other(), migrateTo.get(), OrderFlag.PLAIN);
             else if (clearsNode(relation, to))
-                draft.relate(relation.other(), leave.get(), OrderFlag.PLAIN, OrderFlag.GATE);
+                draft.relate(relation.other(), migrateTo.get(), OrderFlag.PLAIN, OrderFlag.GATE);
         }
     }
 

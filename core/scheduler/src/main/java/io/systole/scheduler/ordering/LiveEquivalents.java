@@ -19,7 +19,8 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Translates orders between starts and stops for resources that migrate live instead.
+/// Derives orders for `migrate_to` and `migrate_from` from the orders between starts and stops, for resources that may migrate
+/// live instead.
 ///
 /// If both migrate, the first arrives before the second leaves. If only the second migrates, it leaves after the first
 /// has started or stopped. Requirements and gates still apply to the starts and stops only.

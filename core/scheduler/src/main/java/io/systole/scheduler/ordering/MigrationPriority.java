@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The sequence of waiting migrations under `continuity`: first the one with the longest chain of dependants, then the
-/// largest VM, then the one chosen first.
+/// Sorts the migrations of a transition under the `continuity` policy: first the one with the longest chain of dependants, then
+/// the largest VM, then the one chosen first.
 ///
 /// The chain includes dependants that migrate as well but don't wait for it: if only some can migrate at once,
 /// dependencies go first. The controller starts migrations in the order in which the graph lists them.
@@ -43,7 +43,8 @@ public final class MigrationPriority {
         return startsFirst(priority.sorted());
     }
 
-    /// A controller that is short of job slots shall spend them on what is down, not on what runs anyway.
+    /// Moves the migrations to the end if a stopped resource is to be started, so that a controller that is short of job slots
+    /// spends them on that resource first.
     private static List<Action> startsFirst(List<Action> actions) {
         Set<Primitive> stopping =
                 actions.stream()

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Orders for a minimum of instances (`clone-min`, `require-all=false`). For a running `web` that needs one `disk`, while
-/// the one on xen3 stays up:
+/// Adds the orders for a dependant that needs only a minimum of instances (`clone-min`, `require-all=false`). This is one of
+/// the rules of [DependencyOrders]. For a running `web` that needs one `disk`, while the one on xen3 stays up:
 ///
 /// ```
 /// disk start on xen2 ─┬─> any one ─> web arrives on xen2            disk start on xen2 ─> web arrives on xen2
@@ -73,7 +73,7 @@ final class MinimumOrders {
                 else waiting.add(dependant);
                 if (!relies || enoughStayUp(ordering)) continue;
                 needsRollingRestart = true;
-                // The instances take turns, so a start has to wait for one that lasts.
+                // The instances restart in turn, so a start has to wait for one that stays up.
                 if (ordering.force() == Force.MANDATORY
                         && movesByRestart((Primitive) dependant.resource())) waiting.add(dependant);
             }
@@ -97,7 +97,7 @@ final class MinimumOrders {
                 && assignment.node(user).filter(it -> !activity.active().contains(it)).isPresent();
     }
 
-    /// A group can count as started although a member has no node.
+    /// For a group, returns the event of a member without a node, if any, because the group can count as started without it.
     private Event weakestPart(Event first) {
         if (!(first.resource() instanceof Group) || !first.comesUp()) return first;
         return first.parts().stream()
@@ -139,7 +139,7 @@ final class MinimumOrders {
         return keptDuringMove.isKept(ordering, user);
     }
 
-    /// The minimum of which this order is the inverse.
+    /// Returns the ordering with a minimum of which this order is the inverse.
     Optional<Ordering.AtLeast> mirroredBy(Ordering.Pair inverse) {
         return byConstraint.getOrDefault(inverse.constraintId(), List.of()).stream()
                 .filter(it ->

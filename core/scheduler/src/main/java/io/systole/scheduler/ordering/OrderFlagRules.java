@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Applies the flags of a relation to its two actions, in a fixed sequence.
+/// Applies the [OrderFlag]s of one relation to its two actions, in a fixed sequence, and passes their effects down to group
+/// members and clone instances. [RequirementPropagation] calls it for each relation.
 final class OrderFlagRules {
     /// Which of the two actions has changed.
     record Change(boolean first, boolean then) {
@@ -88,7 +89,7 @@ final class OrderFlagRules {
         return new Application(relation, first, then, nodeOfFirst, nodeOfThen).run();
     }
 
-    /// One relation being applied.
+    /// The state while one relation is applied.
     private final class Application {
         private final Relation relation;
         private final Action first;

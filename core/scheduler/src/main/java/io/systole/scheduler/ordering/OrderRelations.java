@@ -16,7 +16,8 @@ import io.systole.scheduler.plan.PlanDraft;
 import java.util.List;
 import java.util.Optional;
 
-/// Turns orders between resources and tasks into relations between existing actions.
+/// Resolves each [ActionOrder], which may name only resources and tasks, to relations between the actions that exist in the
+/// draft.
 record OrderRelations(PlanDraft draft, Assignment assignment) {
     void apply(ActionOrder order) {
         if (order.first().resource().isPresent()) {
@@ -27,8 +28,8 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
         }
     }
 
-    /// The first actions of an order. If there are none, a placeholder is created, which can't run and so blocks
-    /// actions that require it.
+    /// Returns the earlier actions of an order. If there are none, creates a placeholder, which can't run and so blocks actions
+    /// that require it.
     private List<Action> firsts(ActionOrder order, Resource resource) {
         var found = matching(order.first());
         if (!found.isEmpty()) return found;
@@ -56,7 +57,8 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
             draft.relate(first, then, flagsWithCleanUp(first, then, flags));
     }
 
-    /// Dependants of a resource don't wait for the clean-up after its migration; what it depends on there does.
+    /// Adjusts the flags for the clean-up stop after a migration. The resource's dependants don't wait for that stop; its
+    /// dependencies on that node do.
     private static OrderFlags flagsWithCleanUp(Action first, Action then, OrderFlags flags) {
         boolean ofOthers =
                 first.resource().isPresent()

@@ -9,7 +9,8 @@ import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.situation.Situation;
 
-/// The effect of an order flag on two actions.
+/// Applies one [OrderFlag] to one pair of actions, which may make either of them required, unrunnable or not migratable.
+/// [OrderFlagRules] decides which pairs it is applied to.
 final class PairRules {
     private final Situation situation;
     private final Assignment assignment;
@@ -19,7 +20,7 @@ final class PairRules {
         this.assignment = assignment;
     }
 
-    /// @param seen the properties of the first, seen from the node of the second
+    /// @param seen the properties of `first`, seen from the node of `then`
     void apply(OrderFlag flag, Action first, Action then, EffectiveAction seen) {
         switch (flag) {
             case PULLS_THEN -> {
@@ -65,7 +66,7 @@ final class PairRules {
         }
     }
 
-    /// A stop, and the start that must follow it.
+    /// Applies [OrderFlag#RESTART_PAIR] to a stop and the action that must follow it.
     private void restartPair(Action stop, Action then) {
         boolean ownStart =
                 !then.isRunnable()
@@ -91,7 +92,7 @@ final class PairRules {
         if (then.isRequired() && first.isOptional()) require(first, then);
     }
 
-    /// In an order with one direction only, a first that can't happen blocks the second, required or not.
+    /// Applies [OrderFlag#ONE_WAY]: if `first` can't run, it blocks `then`, required or not.
     private void oneWay(Action first, Action then) {
         if (first.isRunnable() || then.resource().isEmpty()) return;
         if (then.isOptional() && isDone(then, then.resource().get())) return;
@@ -109,8 +110,8 @@ final class PairRules {
                 && then.node().filter(active.getFirst()::equals).isPresent();
     }
 
-    /// A resource that rides out changes of others is neither stopped nor started because of them, and its unfinished
-    /// migration is completed.
+    /// Makes the action required. A resource whose hold keeps it running is neither stopped nor started because of other
+    /// resources, but its unfinished migration is completed.
     private void require(Action action, Action because) {
         boolean touches = action.is(Task.STOP) || action.is(Task.START);
         if (touches && survives(action, because)) return;

@@ -13,7 +13,8 @@ import io.systole.scheduler.plan.Relation;
 import io.systole.scheduler.planning.Planning;
 import java.util.List;
 
-/// Settles the draft: turns orders into relations, and derives from them which actions are required and possible.
+/// Settles the draft plan after all stages have added their actions: turns orders into relations, and derives from them which
+/// actions are required and which can run.
 public final class PlanSettler {
     private PlanSettler() {}
 

@@ -21,7 +21,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Orders after probes: while it is unknown whether a resource runs, actions ordered after its stop wait for the probe.
+/// Makes actions wait for probes. While it is unknown whether a resource runs, actions that are ordered after its stop wait for
+/// its probe.
 final class ProbeOrders {
     private final PlanDraft draft;
     private final Situation situation;
@@ -46,7 +47,8 @@ final class ProbeOrders {
                     .forEach(this::afterProbesOfItsNode);
     }
 
-    /// After a clean-up a running VM has no history, and so no stop. The node would leave it behind, and it would start again.
+    /// Orders a shutdown after the probes on its node. After a clean-up a running VM has no history, and so no stop. The node
+    /// would leave it behind, and it would be started again.
     private void afterProbesOfItsNode(Action shutdown) {
         Node node = shutdown.node().orElseThrow();
         for (Resource resource : assignment.topLevel())

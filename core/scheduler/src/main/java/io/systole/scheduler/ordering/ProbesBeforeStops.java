@@ -14,8 +14,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// Under `continuity` nothing is stopped or demoted before the probes of what it needs, and of what needs it on its node. After a
-/// clean-up these only seem to be stopped, and a probe that finds one aborts the transition.
+/// Delays the stop or demotion of a resource until after the probes of its dependencies, and of its dependants on the same
+/// node. After a clean-up these only seem to be stopped, and a probe that finds one running aborts the transition. Only the
+/// `continuity` policy adds these orders.
 final class ProbesBeforeStops {
     private ProbesBeforeStops() {}
 
@@ -32,7 +33,7 @@ final class ProbesBeforeStops {
         for (Action probe : draft.actions()) {
             if (!probe.isProbe() || !(probe.resource().orElse(null) instanceof Primitive probed))
                 continue;
-            // A check follows the arrival, which may itself wait for such a stop.
+            // A migration-check follows the arrival, which may itself wait for such a stop.
             if (probe.meta().containsKey(MigrationMeta.CHECK)) continue;
             for (Action end : probe.node().map(ends::get).orElse(List.of()))
                 if (end.resource().filter(it -> isNeeded(it, probed, needs)).isPresent())

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Stops the promotable instances on a drained host after the migrations away from it.
+/// Delays the stop of promotable instances on a drained host until after the migrations away from it.
 ///
 /// The agent deletes its promotion score when it stops, which aborts the transition. The next one begins only when the
 /// slowest running migration has ended, and until then the other migrations are neither finished nor begun.
@@ -41,7 +41,7 @@ public final class PromotableStopsLast {
         this.isUrgent = isUrgent;
     }
 
-    /// @param plan     without actions that can never begin
+    /// @param plan     a plan without actions that can never begin
     /// @param isUrgent whether a resource would be stopped or demoted even without a drain
     public static ActionPlan order(
             ActionPlan plan, Situation situation, Predicate<Primitive> isUrgent) {
@@ -74,7 +74,8 @@ public final class PromotableStopsLast {
                         .isPresent();
     }
 
-    /// The stop, and all that goes down for it or comes back only after it. Empty if any of that can't wait.
+    /// Returns the actions to delay: the stop, the stops and demotions that it waits for, and those of resources that come back
+    /// only after it. Returns none if any of that can't wait.
     private List<PlannedAction> delayedWith(PlannedAction stop) {
         List<PlannedAction> delayed = List.of(stop);
         while (true) {
@@ -90,7 +91,7 @@ public final class PromotableStopsLast {
         }
     }
 
-    /// Also what prepares that: notifications, and the cancellation of monitors.
+    /// Whether the action is a stop or demotion, or prepares one: a notification or the cancellation of a monitor.
     private boolean takesDown(PlannedAction action) {
         return !action.isPseudo()
                 && !migrates(action)
@@ -104,7 +105,7 @@ public final class PromotableStopsLast {
                 || action.primitive().filter(isUrgent).isPresent();
     }
 
-    /// Whether it is a step of a live migration.
+    /// Whether the action is part of a live migration.
     private boolean migrates(PlannedAction action) {
         return Stream.of(Task.MIGRATE_TO, Task.MIGRATE_FROM, Task.STOP).anyMatch(action::is)
                 && action.primitive()

@@ -10,12 +10,12 @@ import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Set;
 
-/// The actions of a plan that bring up what is down.
+/// Finds the starts and promotions in a plan that bring a service back up, so that they are not delayed.
 public final class Recoveries {
     private Recoveries() {}
 
-    /// The starts and promotions of what has failed, is lost or is stopped, and of what restarts with it. Not those of
-    /// fence devices, nor of an anonymous clone instance while another one serves.
+    /// Returns the starts and promotions of resources that have failed, are lost or are stopped, and of those that restart with
+    /// them. Fence devices don't count, nor does an anonymous clone instance while another one is up.
     public static Set<PlannedAction> in(PlanPaths paths, Situation situation) {
         var found = paths.from(paths.chosen(it -> bringsUp(it) && isDown(it, situation)));
         found.removeIf(it -> !bringsUp(it) || (isAnonymous(it) && !isDown(it, situation)));

@@ -14,19 +14,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What a resource that runs needs of a bundle it depends on: the replica on its node, and, if it migrates, the one that is on
-/// the target already. Without a replica on its node it needs any.
+/// Finds the replica of a bundle that a running dependant relies on, for [DependencyOrders]. That is the replica on its node
+/// or, if it migrates, the one already on the target. Without a replica on its node, any will do.
 ///
 /// If that replica keeps running, neither the failure of another nor its return is a reason to restart the resource. Pacemaker
 /// restarts it, because it treats the bundle as one resource.
 record ReplicaOrders(Situation situation, Assignment assignment) {
-    /// The operations on the one replica that the dependant relies on, which keeps running where the dependant will be. None if there is
-    /// no such replica: then it depends on the whole bundle.
+    /// Returns the operations of the one replica that the dependant relies on, which keeps running where the dependant will be.
+    /// Returns none if there is no such replica; the dependant then depends on the whole bundle.
     List<Event> reliedOn(Event bundle, Event dependant) {
         if (!(bundle.resource() instanceof Bundle supplier)) return List.of();
-        if (!(dependant.resource() instanceof Primitive runs) || !goesOn(runs)) return List.of();
-        Node home = situation.of(runs).active().getFirst();
-        Node target = assignment.node(runs).orElseThrow();
+        if (!(dependant.resource() instanceof Primitive user) || !goesOn(user)) return List.of();
+        Node home = situation.of(user).active().getFirst();
+        Node target = assignment.node(user).orElseThrow();
         boolean usesItsOwn = supplier.replicas().stream().anyMatch(it -> isOn(it, home));
         return supplier.replicas().stream()
                 .filter(it -> !usesItsOwn || isOn(it, target))
@@ -46,26 +46,26 @@ record ReplicaOrders(Situation situation, Assignment assignment) {
         return operations;
     }
 
-    /// The parts of the replicas on the node that a migrating dependant leaves: they go down after it has left.
+    /// Returns the parts of the replicas on the node that a migrating dependant leaves. They stop after it has left.
     List<Primitive> leftBy(Event bundle, Event dependant) {
         if (!(bundle.resource() instanceof Bundle supplier)) return List.of();
-        if (!(dependant.resource() instanceof Primitive runs) || stays(runs)) return List.of();
-        Node home = situation.of(runs).active().getFirst();
+        if (!(dependant.resource() instanceof Primitive user) || stays(user)) return List.of();
+        Node home = situation.of(user).active().getFirst();
         return supplier.replicas().stream()
                 .filter(it -> isOn(it, home))
                 .flatMap(it -> parts(it).stream())
                 .toList();
     }
 
-    private boolean goesOn(Primitive runs) {
-        var activity = situation.of(runs);
-        return stays(runs)
-                || (runs.isMigratable()
+    private boolean goesOn(Primitive user) {
+        var activity = situation.of(user);
+        return stays(user)
+                || (user.isMigratable()
                         && activity.migratable()
                         && !activity.failed()
                         && activity.active().size() == 1
-                        && assignment.node(runs).isPresent()
-                        && assignment.nextRole(runs) != Role.STOPPED);
+                        && assignment.node(user).isPresent()
+                        && assignment.nextRole(user) != Role.STOPPED);
     }
 
     private boolean isOn(Bundle.Replica replica, Node node) {

@@ -19,10 +19,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/// Propagates along the relations which actions are required and which are impossible, until nothing changes.
+/// Propagates along the relations of a draft which actions are required and which can't run, until nothing changes.
 ///
-/// It ends, because properties change in one direction only (required, impossible, not live, not pseudo). The sequence,
-/// newest action first, only decides which reason is reported: the first one stays.
+/// This terminates because properties change in one direction only (to required, unrunnable, not live, not pseudo). The
+/// sequence, newest action first, only decides which reason is reported: the first one stays.
 final class RequirementPropagation {
     /// Deeper updates are deferred, to avoid a stack overflow.
     private static final int MAX_DEPTH = 600;
@@ -150,7 +150,7 @@ final class RequirementPropagation {
         return true;
     }
 
-    /// The node of an action; a group starts where its members are placed.
+    /// Returns the node of an action. A group starts where its members are placed.
     private Optional<Node> nodeOf(Action action) {
         var node = action.node();
         if (node.isPresent()) return node;
@@ -160,8 +160,8 @@ final class RequirementPropagation {
         return Optional.empty();
     }
 
-    /// Actions ordered after the start of a collective wait until all of it runs; with notifications, until they are
-    /// confirmed.
+    /// Returns the action that `then` really waits for. Actions ordered after the start of a group, clone or bundle wait until
+    /// all of it runs or, with notifications, until these are confirmed.
     private Action completionOf(Action first, Action then) {
         Resource of = first.resource().orElse(null);
         Resource other = then.resource().orElse(null);

@@ -20,8 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// Restarts what runs while its dependency boots. That happens if a transition was aborted, or a host was fenced, between the end of the
-/// dependency and the stop of its dependant.
+/// Restarts a dependant that is still running when its dependency boots. That happens if a transition was aborted, or a host
+/// was fenced, after the dependency went down and before the dependant was stopped.
 ///
 /// ```
 /// db start        =>        app stop ─> db start ─> app start
@@ -42,7 +42,7 @@ final class RestartsAfterBoot {
         this.needs = needs;
     }
 
-    /// To be called when it is known which starts are possible.
+    /// Adds the restarts. Call this once it is known which starts can run.
     ///
     /// @return whether the draft has changed
     boolean add() {
@@ -65,7 +65,7 @@ final class RestartsAfterBoot {
         return hasChanged;
     }
 
-    /// A probe that finds the dependant ends the transition.
+    /// Orders the dependant's probes before the boots, because a probe that finds it running ends the transition.
     private void probeFirst(Primitive user) {
         for (Action boot : boots(user))
             if (!(boot.primitive().orElseThrow().top() instanceof Clone))
@@ -85,7 +85,7 @@ final class RestartsAfterBoot {
                 && !assignment.holds().keepsRunning(user);
     }
 
-    /// The starts of its dependencies that are down; none if one of them stays down.
+    /// Returns the starts of the resource's dependencies that are down, or none if one of them stays down.
     private List<Action> boots(Primitive user) {
         var boots = new ArrayList<Action>();
         for (Need need : needs.of(user)) {

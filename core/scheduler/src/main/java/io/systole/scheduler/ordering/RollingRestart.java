@@ -15,20 +15,20 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Orderings under `continuity` that need a minimum of several resources: if too few stay up, those that move by stop
-/// and start do so one after another, so that enough are up at any time.
+/// Staggers the restarts of resources of which an ordering constraint needs a minimum, under the `continuity` policy. If too
+/// few stay up, those that move by stop and start do so one after another, so that enough are up at any time.
 record RollingRestart(
         PlanDraft draft,
         Situation situation,
         Assignment assignment,
         ServingInstances serving,
         InstanceHandover handover) {
-    /// Whether that keeps the minimum up all the time.
+    /// Whether staggered restarts keep the minimum up all the time.
     boolean meetsMinimum(Ordering.AtLeast ordering) {
         return spare(ordering, movers(ordering)) > 0;
     }
 
-    /// Adds nothing if the minimum can't be met.
+    /// Orders the restarts in turn, unless the minimum can't be met anyway.
     void add(Ordering.AtLeast ordering) {
         var movers = movers(ordering);
         int spare = spare(ordering, movers);
@@ -40,7 +40,7 @@ record RollingRestart(
                     OrderFlag.PLAIN);
     }
 
-    /// How many may be down at the same time.
+    /// Returns how many of the resources may be down at the same time.
     private int spare(Ordering.AtLeast ordering, List<Resource> movers) {
         return serving.countStayingUp(ordering) + movers.size() - ordering.minimum();
     }
@@ -53,7 +53,7 @@ record RollingRestart(
         return movers;
     }
 
-    /// It runs well, and moves by stop and start without waiting for other instances.
+    /// Whether the resource is healthy, and moves by stop and start without waiting for other instances.
     private boolean movesAlone(Resource resource) {
         if (resource instanceof Clone || serving.staysUp(resource, Task.START)) return false;
         var active = situation.of(resource).active();

@@ -10,7 +10,7 @@ import io.systole.scheduler.plan.Relation;
 import java.util.HashSet;
 import java.util.List;
 
-/// Resolves loops in which an action waits for itself, under `continuity`:
+/// Breaks ordering cycles in which an action would wait for itself, under the `continuity` policy:
 ///
 /// - A probe through a connection that isn't open yet holds up nothing that must happen before it opens.
 /// - An order with [OrderFlag#YIELDS] is dropped.
@@ -59,7 +59,8 @@ record SelfWaitingActions(
         return probe.node().filter(Node::isPacemakerRemote).isPresent();
     }
 
-    /// Waiting for capacity, or for a resource it must not run beside, may still be given up.
+    /// Whether the relation will certainly stay. A wait for capacity, or for a resource that must not share the node, may still
+    /// be dropped.
     private static boolean isCertain(Relation relation) {
         return !relation.has(OrderFlag.SAME_NODE_OR_TARGET)
                 && !relation.has(OrderFlag.REQUIRED_SAME_NODE);

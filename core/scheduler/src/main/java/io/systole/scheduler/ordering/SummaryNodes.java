@@ -94,7 +94,7 @@ public final class SummaryNodes {
         return assignment.node(resource).isPresent() ? Role.STARTED : Role.STOPPED;
     }
 
-    /// The oldest match. All matches without a node get the given one.
+    /// Returns the oldest matching action. All matches without a node get the given one.
     private Optional<Action> lookUp(Primitive resource, TaskName task, Optional<Node> node) {
         List<Action> found =
                 node.isPresent()

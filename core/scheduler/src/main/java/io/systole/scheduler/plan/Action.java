@@ -15,10 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An operation of a resource, a fencing, a shutdown, or a *pseudo*-action, which only marks a point in time.
+/// One action of a plan under construction: a resource operation, a fencing, a shutdown, or a *pseudo*-action, which only marks
+/// a point in time.
 ///
-/// It belongs to a {@link PlanDraft} and changes until the plan is settled; then it becomes a {@link PlannedAction}. An
-/// action is *optional* until something requires it, and *runnable* unless something prevents it.
+/// An action belongs to a [PlanDraft] and is mutable until the plan is settled; then it becomes a [PlannedAction]. It is
+/// *optional* until something requires it, and *runnable* unless something prevents it.
 public final class Action {
     /// What a start or promotion has to wait for.
     public enum Prerequisite {
@@ -27,7 +28,7 @@ public final class Action {
         FENCING
     }
 
-    /// With more relations than this, they are searched through an index.
+    /// Above this number of later actions, the relations to them are indexed.
     private static final int MANY = 16;
 
     private final Revision revision;
@@ -82,12 +83,12 @@ public final class Action {
         return id;
     }
 
-    /// `RSC_TASK_INTERVAL`, or the name of a cluster action.
+    /// Returns `RSC_TASK_INTERVAL`, or the name of a cluster action.
     public String key() {
         return key;
     }
 
-    /// `cancel` for the cancellation of a recurring operation.
+    /// Returns the task, which is `cancel` for the cancellation of a recurring operation.
     public TaskName task() {
         return task;
     }
@@ -101,7 +102,7 @@ public final class Action {
         return task.equals(taskName);
     }
 
-    /// The task of the recurring operation that a cancellation ends.
+    /// If this is a cancellation, returns the task of the recurring operation that it ends.
     public Optional<TaskName> cancelledTask() {
         return Optional.ofNullable(cancelledTask);
     }
@@ -177,7 +178,7 @@ public final class Action {
         return rescheduled;
     }
 
-    /// Whether the action stops what a completed migration left behind.
+    /// Whether this is the stop of a leftover of a completed migration.
     public boolean abortsMigration() {
         return abortsMigration;
     }
@@ -196,7 +197,7 @@ public final class Action {
         return Optional.ofNullable(reason);
     }
 
-    /// The action of another resource that this action's reason names, if any.
+    /// Returns the action of another resource that [#reason] refers to, if any.
     public Optional<Action> culprit() {
         return Optional.ofNullable(culprit);
     }
@@ -205,6 +206,7 @@ public final class Action {
         return priority;
     }
 
+    /// Returns how many of the earlier actions with [OrderFlag#GATE_COUNT] must be runnable for this one to run.
     public int minimumRunnable() {
         return minimumRunnable;
     }
@@ -213,28 +215,29 @@ public final class Action {
         return runnableFirsts;
     }
 
-    /// Written to the graph as `CRM_meta_*`.
+    /// Returns the meta-attributes, which are written to the graph as `CRM_meta_*`.
     public Map<String, String> meta() {
         return Collections.unmodifiableMap(meta);
     }
 
-    /// Parameters set on the operation itself, once its node is known.
+    /// Returns the parameters that are set on the operation itself. They are empty until its node is known.
     public Map<String, String> ownParameters() {
         return ownParameters == null ? Map.of() : ownParameters;
     }
 
-    /// What comes before it, oldest relation first. (Pacemaker goes through its lists from the end.)
+    /// Returns the relations to earlier actions, oldest first. (Pacemaker goes through its lists from the end.)
     public List<Relation> before() {
         return beforeToRead;
     }
 
-    /// What comes after it, oldest relation first.
+    /// Returns the relations to later actions, oldest first.
     public List<Relation> after() {
         return afterToRead;
     }
 
-    // What may change while the plan is being made and settled.
+    // The following methods change the action while the plan is built and settled.
 
+    /// Assigns a node to an action that has none yet.
     public void adopt(Node newNode) {
         if (node != null)
             throw new IllegalStateException(
@@ -309,18 +312,18 @@ public final class Action {
         runnableFirsts = count;
     }
 
-    /// Replaces an earlier reason.
+    /// Sets the reason, replacing any earlier one.
     public void setReason(ActionReason newReason) {
         reason = newReason;
         culprit = null;
     }
 
-    /// Keeps an earlier reason.
+    /// Sets the reason, unless there is one already.
     public void suggestReason(ActionReason newReason) {
         if (reason == null) reason = newReason;
     }
 
-    /// Keeps an earlier reason, too.
+    /// Sets another action as the reason, unless there is a reason already.
     ///
     /// @param because the action of another resource that the reason names
     public void suggestReason(ActionReason.Effect effect, Action because) {
@@ -356,8 +359,8 @@ public final class Action {
         else if (after.size() > MANY) afterByAction = indexed(after);
     }
 
-    /// Whether an order with one of these flags already puts this action before the other one. A clone of a storage
-    /// service may come before thousands of actions.
+    /// Whether a relation with one of these flags already puts this action before the other one. The look-up is indexed,
+    /// because a storage clone may come before thousands of actions.
     boolean isBefore(Action other, OrderFlags flags) {
         var known = afterByAction == null ? after : afterByAction.getOrDefault(other, List.of());
         for (Relation relation : known) {
@@ -376,20 +379,20 @@ public final class Action {
         index.computeIfAbsent(relation.other(), _ -> new ArrayList<>(1)).add(relation);
     }
 
-    /// Sorts what comes before by action id, and merges relations with the same action.
+    /// Sorts the relations to earlier actions by action id, and merges those that lead to the same action.
     public void uniteInputs() {
         if (before.size() < 2) return;
         // The sort is stable, so the newest of several relations with an action absorbs the others.
         Collections.reverse(before);
         before.sort(Comparator.comparingInt((Relation relation) -> relation.other().id()));
-        var united = new ArrayList<Relation>(before.size());
+        var merged = new ArrayList<Relation>(before.size());
         for (Relation relation : before) {
-            if (!united.isEmpty() && united.getLast().other() == relation.other())
-                united.getLast().absorb(relation);
-            else united.add(relation);
+            if (!merged.isEmpty() && merged.getLast().other() == relation.other())
+                merged.getLast().absorb(relation);
+            else merged.add(relation);
         }
         before.clear();
-        before.addAll(united);
+        before.addAll(merged);
     }
 
     @Override

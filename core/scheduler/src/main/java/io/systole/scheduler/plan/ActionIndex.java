@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Finds a resource's actions by task, interval and node. A resource may have a probe on each of a thousand nodes.
+/// An index of one resource's actions by task, interval and node. [PlanDraft] needs it because a resource may have a probe on
+/// each of a thousand nodes.
 final class ActionIndex {
     /// All actions of one task and interval, oldest first.
     private static final class Slot {
@@ -51,7 +52,7 @@ final class ActionIndex {
     private final List<Action> allToRead = Collections.unmodifiableList(all);
     private final List<Slot> slots = new ArrayList<>(4);
 
-    /// Oldest first.
+    /// Returns all actions, oldest first.
     List<Action> all() {
         return allToRead;
     }
@@ -83,19 +84,19 @@ final class ActionIndex {
         return Optional.empty();
     }
 
-    /// Oldest first.
+    /// Returns the actions of this task and interval, oldest first.
     List<Action> of(TaskName task, long intervalMillis) {
         var slot = slot(task, intervalMillis);
         return slot == null ? List.of() : List.copyOf(slot.all);
     }
 
-    /// Only actions that have this node already, oldest first.
+    /// Returns the matching actions that have this node already, oldest first.
     List<Action> on(Node node, TaskName task, long intervalMillis) {
         var slot = slot(task, intervalMillis);
         return slot == null ? List.of() : List.copyOf(slot.on(node));
     }
 
-    /// Actions on this node, oldest first. Those without a node get this one first.
+    /// Assigns this node to the matching actions that have none, then returns all on the node, oldest first.
     List<Action> adopting(Node node, TaskName task, long intervalMillis) {
         var slot = slot(task, intervalMillis);
         if (slot == null) return List.of();

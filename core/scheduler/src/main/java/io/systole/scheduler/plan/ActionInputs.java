@@ -11,13 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Decides which relations become inputs in the graph, that is, what an action really has to wait for.
+/// Decides which of an action's [Relation]s become its inputs in the transition graph, that is, which earlier actions it really
+/// has to wait for.
 ///
 /// @param notBlocking a relation that has only these flags is ignored if its first action can't run
 /// @param isUnrecoverable whether a resource has failed and is unmanaged
 public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecoverable) {
-    /// In Pacemaker, an action waits forever for one that can't run if the two are serialized, or if their order was
-    /// derived for a live migration.
+    /// Returns the rules for a policy. In Pacemaker, an action waits forever for one that can't run if the two are serialized,
+    /// or if their order was derived for a live migration.
     public static ActionInputs under(Policy policy, Predicate<Resource> isUnrecoverable) {
         var notBlocking =
                 OrderFlags.of(OrderFlag.PLAIN, OrderFlag.SHOWS_FIRST, OrderFlag.SHOWS_THEN);
@@ -30,7 +31,8 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
         return new ActionInputs(notBlocking, isUnrecoverable);
     }
 
-    /// Tests one relation of `then`. Disables a relation that doesn't apply to the nodes of its actions.
+    /// Whether `then` has to wait for the earlier action of this relation. As a side effect, disables a relation that doesn't
+    /// apply to the nodes of its actions.
     public boolean accepts(Relation relation, Action then) {
         if (relation.isTaken()) return true;
         if (relation.isDisabled()) return false;
@@ -63,23 +65,23 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
         return first.isRequired() || first.isShown();
     }
 
-    /// Whether `then` waits for `wanted` by way of this relation.
-    public boolean leadsTo(Action wanted, Relation relation, Action then) {
-        return accepts(relation, then) && waitsFor(relation.other(), wanted, _ -> true);
+    /// Whether `then` waits for `target`, directly or indirectly, through this relation.
+    public boolean leadsTo(Action target, Relation relation, Action then) {
+        return accepts(relation, then) && waitsFor(relation.other(), target, _ -> true);
     }
 
-    /// Whether an action is the wanted one, or waits for it by a chain of relations that count.
-    public boolean waitsFor(Action waiting, Action wanted, Predicate<Relation> counts) {
-        return waitsFor(waiting, wanted, counts, new HashSet<>());
+    /// Whether `waiting` is `target`, or waits for it through a chain of relations that pass the filter `counts`.
+    public boolean waitsFor(Action waiting, Action target, Predicate<Relation> counts) {
+        return waitsFor(waiting, target, counts, new HashSet<>());
     }
 
     private boolean waitsFor(
-            Action waiting, Action wanted, Predicate<Relation> counts, Set<Action> seen) {
-        if (waiting == wanted) return true;
+            Action waiting, Action target, Predicate<Relation> counts, Set<Action> seen) {
+        if (waiting == target) return true;
         if (!seen.add(waiting)) return false;
         for (Relation earlier : waiting.before()) {
             boolean waits = counts.test(earlier) && accepts(earlier, waiting);
-            if (waits && waitsFor(earlier.other(), wanted, counts, seen)) return true;
+            if (waits && waitsFor(earlier.other(), target, counts, seen)) return true;
         }
         return false;
     }

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The settled plan: which actions are required, which can run, and in which order. It is immutable.
+/// The immutable result of planning: all actions of one decision, which of them are required and can run, and their order. It
+/// is made by [PlanDraft#freeze], and the transition graph is written from it.
 public final class ActionPlan {
     private final List<PlannedAction> actions;
     private final List<PlannedAction> chosen;
@@ -88,32 +89,32 @@ public final class ActionPlan {
         return culprits;
     }
 
-    /// All actions, oldest first.
+    /// Returns all actions, oldest first.
     public List<PlannedAction> actions() {
         return actions;
     }
 
-    /// Those that get into the transition, in the order in which they are written.
+    /// Returns the actions that are part of the transition, in the order in which they are written.
     public List<PlannedAction> chosen() {
         return chosen;
     }
 
-    /// The resource's actions, oldest first.
+    /// Returns the resource's actions, oldest first.
     public List<PlannedAction> of(Resource resource) {
         return byResource.get(resource.index());
     }
 
-    /// What comes before the action, sorted by the ids of the earlier actions.
+    /// Returns the action's orders after earlier actions, sorted by the ids of those actions.
     public List<PlannedInput> inputs(PlannedAction action) {
         return inputs.get(action.id() - 1);
     }
 
-    /// The action of another resource that this action's reason names, if any.
+    /// Returns the action of another resource that this action's reason refers to, if any.
     public Optional<PlannedAction> culprit(PlannedAction action) {
         return Optional.ofNullable(culprits.get(action));
     }
 
-    /// Also false for actions that {@link #without} has excluded.
+    /// Whether the action can run. It can't if [#without] has excluded it.
     public boolean isRunnable(PlannedAction action) {
         return action.isRunnable() && !excluded.contains(action);
     }
@@ -122,7 +123,7 @@ public final class ActionPlan {
         return due(resource, Task.MONITOR).findAny().isPresent();
     }
 
-    /// Not counting the stop that follows a live migration.
+    /// Whether the plan stops the resource on this node. The stop that follows a live migration doesn't count.
     public boolean stops(Primitive resource, Node node) {
         return due(resource, Task.STOP).anyMatch(it -> it.isOn(node))
                 && due(resource, Task.MIGRATE_FROM).findAny().isEmpty();
@@ -137,22 +138,22 @@ public final class ActionPlan {
                                 && isRunnable(it));
     }
 
-    /// By resource index: how each resource gets to its node.
+    /// Returns how each resource moves, by resource index.
     public List<MoveKind> moves() {
         return moves;
     }
 
-    /// Resources whose agents read changed parameters without a restart.
+    /// Returns the resources whose agents reload changed parameters without a restart.
     public Set<Resource> reloading() {
         return reloading;
     }
 
-    /// Instances that may not run, even if they were placed, because a partner is missing.
+    /// Returns the instances that may not run, even if they were placed, because an instance that they need is missing.
     public Set<Primitive> withheld() {
         return withheld;
     }
 
-    /// The oldest action for this task that doesn't recur; on the given node, if one is given.
+    /// Returns the oldest non-recurring action for this task, on the given node if there is one.
     public Optional<PlannedAction> oldest(Resource resource, TaskName task, Optional<Node> node) {
         for (PlannedAction action : of(resource))
             if (action.intervalMillis() == 0

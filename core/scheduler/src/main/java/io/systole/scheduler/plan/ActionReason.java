@@ -4,9 +4,9 @@ import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Resource;
 import java.util.Optional;
 
-/// Why an action is required, or impossible. It is stored by the stage that decides so.
+/// The reason why an action is required or can't run. The stage that decides this stores it in the [Action].
 public sealed interface ActionReason {
-    /// As Pacemaker reports it after "due to".
+    /// Returns the reason in the words that Pacemaker prints after "due to".
     String words();
 
     /// A reason that involves no other resource.
@@ -29,7 +29,7 @@ public sealed interface ActionReason {
         }
     }
 
-    /// What passes from one action to another.
+    /// The effect that one action has on another.
     enum Effect {
         REQUIRED,
         UNRUNNABLE,
@@ -38,9 +38,9 @@ public sealed interface ActionReason {
         UNFENCING
     }
 
-    /// It follows from another action.
+    /// A reason that was propagated from another action.
     ///
-    /// @param resource none for an action of the cluster
+    /// @param resource the resource of the other action; empty for a cluster action
     record Passed(Effect effect, Optional<Resource> resource, TaskName task)
             implements ActionReason {
         @Override

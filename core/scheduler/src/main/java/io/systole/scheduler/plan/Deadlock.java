@@ -3,23 +3,24 @@ package io.systole.scheduler.plan;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.List;
 
-/// Resources that cannot move as planned.
+/// A set of resources whose planned moves can't be carried out. `DeadlockResolver` uses it to correct the next plan.
 public sealed interface Deadlock {
-    /// Each waits for the next, and the last for the first. If one of them does something else, the others can move.
+    /// A cycle: each member waits for the next, and the last for the first. If one changes its plan, the others can move.
     record Loop(List<Primitive> members) implements Deadlock {
         public Loop {
             members = List.copyOf(members);
         }
     }
 
-    /// They wait for something that will not happen.
+    /// The members wait for an action that will not happen.
     record Impossible(List<Primitive> members) implements Deadlock {
         public Impossible {
             members = List.copyOf(members);
         }
     }
 
-    /// It would arrive before others have left that take up the capacity it needs, or that it must not run beside.
+    /// A resource would arrive on a node before the residents have left, although it needs their capacity or must not run
+    /// beside them.
     record Conflict(Primitive arriving, List<Primitive> residents) implements Deadlock {
         public Conflict {
             residents = List.copyOf(residents);

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds actions that can never begin, because they wait, through others, for themselves, or for something that will
+/// Finds the actions of a plan that can never begin, because they wait for themselves in a cycle, or for an action that will
 /// not happen.
 public final class DeadlockDetector {
     private final ActionPlan plan;
@@ -44,7 +44,7 @@ public final class DeadlockDetector {
         return detector;
     }
 
-    /// The actions that can never begin. If part of a live migration can't happen, it isn't begun at all.
+    /// Returns the actions that can never begin. If part of a live migration can't happen, all of it is included.
     public static Set<PlannedAction> stuckActions(ActionPlan plan) {
         Set<PlannedAction> stuckActions = Set.of();
         while (true) {
@@ -72,7 +72,7 @@ public final class DeadlockDetector {
                 .toList();
     }
 
-    /// Completes all actions that can happen.
+    /// Simulates the completion of all actions that can happen, so that only the stuck ones keep waiting.
     private void finish(List<PlannedAction> actions) {
         Deque<PlannedAction> ready = new ArrayDeque<>();
         for (PlannedAction action : actions) if (!isStuck(action)) ready.add(action);
@@ -104,9 +104,9 @@ public final class DeadlockDetector {
                 : List.of(new Deadlock.Impossible(List.copyOf(blocked)));
     }
 
-    /// Follows the actions that are waited for, until the path ends or closes.
+    /// Follows the chain of stuck actions that `start` waits for, until it ends or forms a cycle.
     ///
-    /// @return the resources of the closed part
+    /// @return the resources in the cycle
     private List<Primitive> loop(PlannedAction start, Set<PlannedAction> visited) {
         var path = new ArrayList<PlannedAction>();
         Optional<PlannedAction> at = Optional.of(start);

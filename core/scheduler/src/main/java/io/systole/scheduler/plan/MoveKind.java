@@ -2,17 +2,17 @@ package io.systole.scheduler.plan;
 
 import io.systole.scheduler.inventory.Node;
 
-/// How an active resource that stays active gets to its next node.
+/// Describes how a running resource gets to its assigned node: not at all, by live migration, or by stop and start.
 public sealed interface MoveKind {
     /// The resource stays where it is, isn't active, or won't be.
     record None() implements MoveKind {}
 
-    /// By live migration.
+    /// The resource migrates live.
     ///
-    /// @param resumed `migrate_to` has been done already
+    /// @param resumed whether `migrate_to` has been done already
     record Live(Node from, Node to, boolean resumed) implements MoveKind {}
 
-    /// By stop and start.
+    /// The resource is stopped on one node and started on the other.
     record Cold(Node from, Node to, Hindrance because) implements MoveKind {}
 
     MoveKind NONE = new None();

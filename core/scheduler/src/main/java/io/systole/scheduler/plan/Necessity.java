@@ -1,6 +1,6 @@
 package io.systole.scheduler.plan;
 
-/// Whether an action has to happen.
+/// Specifies whether a requested action has to happen, or happens only if something else requires it.
 public enum Necessity {
     OPTIONAL,
     REQUIRED

@@ -1,54 +1,54 @@
 package io.systole.scheduler.plan;
 
-/// What an order between two actions means. An order may have several flags.
+/// The effects that an order between two actions can have. An order may have several flags.
 ///
-/// "First" and "then" are the two actions of the order; one that is required is called needed here.
+/// Below, `first` is the earlier action of the order, and `then` the later one.
 public enum OrderFlag {
-    /// The first comes before the then, if both happen.
+    /// `first` comes before `then`, if both happen.
     PLAIN,
-    /// Like PLAIN, but the then waits even for a first that is needed and can't run.
+    /// Like [#PLAIN], but `then` waits even for a `first` that is required and can't run.
     SERIAL,
-    /// A needed first makes the then needed, unless the first is part of a live migration.
+    /// If `first` is required, so is `then`, unless `first` is part of a live migration.
     PULLS_THEN,
-    /// Like PULLS_THEN, but only on the first's node.
+    /// Like [#PULLS_THEN], but only on the node of `first`.
     PULLS_THEN_ON_NODE,
-    /// If the then is needed and can't migrate live, the first can't either.
+    /// If `then` is required and is not part of a live migration, `first` can't be part of one either.
     PULLS_FIRST,
-    /// The first's resource leaves, live or not, before the then stops. Without effect while both migrate live. If the
-    /// first is blocked, the then can't stop, but can migrate live.
+    /// The resource of `first` leaves, live or not, before that of `then` stops. No effect while both migrate live. If `first`
+    /// is blocked, the resource of `then` can't stop, but can migrate live.
     LEAVES_FIRST,
-    /// Dropped if the first would have to wait for the then.
+    /// The order is dropped if `first` would have to wait for `then`.
     YIELDS,
-    /// While the then's resource is promoted: like PULLS_FIRST, and makes the first needed.
+    /// While the resource of `then` is promoted, acts like [#PULLS_FIRST], and a required `then` makes `first` required.
     PULLS_PROMOTED,
-    /// For the stop and start of a restart: the then needs the first, and a start that can't run needs its stop.
+    /// Links the stop and start of a restart: the stop is required if the start is required, or if the start can't run.
     RESTART_PAIR,
-    /// If the first can't run, the then can't either.
+    /// If `first` can't run, `then` can't either.
     GATE,
-    /// The then can run if enough firsts can.
+    /// `then` can run if enough of its `first` actions can.
     GATE_COUNT,
-    /// For the steps of a live migration: if the then can't be done live, the first can't be done.
+    /// Links the steps of a live migration: if `then` can't be done live, `first` can't run.
     MIGRATION_CHAIN,
-    /// If the first can't run, the then is a real action instead of part of a live migration.
+    /// If `first` can't run, `then` becomes a real action instead of part of a live migration.
     FALLBACK_REAL,
-    /// If the first can't run, the then is needed but can't run, whether its resource is active or not.
+    /// If `first` can't run, `then` is required but can't run, whether its resource is active or not.
     ONE_WAY,
-    /// A needed then makes the first optional.
+    /// If `then` is required, `first` becomes optional.
     CANCELS_FIRST,
-    /// Like GATE, unless the first's resource is active.
+    /// Like [#GATE], unless the resource of `first` is active.
     REMOTE_PROBE_GATE,
-    /// A needed then shows the first in the graph.
+    /// If `then` is required, `first` appears in the graph.
     SHOWS_FIRST,
-    /// A first that is needed and can run shows the then in the graph.
+    /// If `first` is required and can run, `then` appears in the graph.
     SHOWS_THEN,
-    /// Applies only if both are on the same node.
+    /// The order applies only if both actions are on the same node.
     SAME_NODE,
-    /// Applies on the node to which the resource goes, for capacity that must be freed first.
+    /// The order applies on the node to which the resource goes, where capacity must be freed first.
     SAME_NODE_OR_TARGET,
-    /// Applies if the first is needed and on the same node.
+    /// The order applies only if `first` is required and on the same node.
     REQUIRED_SAME_NODE,
-    /// Applies only while the first is not part of a live migration.
+    /// The order applies only while `first` is not part of a live migration.
     FIRST_NOT_MIGRATING,
-    /// Made by the cluster itself: exempt from the check for orders that contradict guests.
+    /// The scheduler has added the order itself, so it is kept even between an action on a guest node and that node's VM.
     CLUSTER_MADE
 }

@@ -2,8 +2,8 @@ package io.systole.scheduler.plan;
 
 import java.util.Arrays;
 
-/// The flags of an order, immutable. They are stored as bits, because plans have tens of thousands of relations whose
-/// flags are read often.
+/// An immutable set of [OrderFlag]s. It is a bit mask, because plans have tens of thousands of relations whose flags are read
+/// often.
 public record OrderFlags(int bits) {
     public static final OrderFlags NONE = new OrderFlags(0);
 

@@ -15,22 +15,25 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The plan while it is being made: all actions and the orders between them. Nothing is ever removed.
+/// The mutable plan to which the scheduler's stages add actions and the orders between them. Nothing is ever removed; [#freeze]
+/// turns the draft into an [ActionPlan].
 ///
-/// Actions are numbered in the order in which they were first requested, and orders are applied in the order in which
-/// they were added. To *obtain* an action makes it, or returns the existing one for the same resource, task, interval
-/// and node.
+/// Actions are numbered in the order in which they were first requested, and orders are applied in the order in which they were
+/// added. To *obtain* an action means to create it, or to return the existing one for the same resource, task, interval and
+/// node.
 public final class PlanDraft {
-    /// What a draft needs to know to fill in a new action.
+    /// Supplies the configured properties of new actions.
     public interface Details {
-        /// Meta-attributes (timeout, …) of a new operation.
+        /// Returns the meta-attributes of a new operation, such as its timeout.
         Map<String, String> metaOf(Resource resource, TaskName task, Interval interval, String key);
 
-        /// Parameters that the operation itself has on this node.
+        /// Returns the parameters that are set on the operation itself, for this node.
         Map<String, String> parametersOf(Action action, Node node);
 
+        /// Whether the cluster may start and stop the resource.
         boolean isManaged(Resource resource);
 
+        /// Returns whether this task of the resource needs quorum, fencing or neither.
         Action.Prerequisite prerequisiteOf(Resource resource, TaskName task);
     }
 
@@ -54,12 +57,12 @@ public final class PlanDraft {
         }
     }
 
-    /// All actions so far, oldest first.
+    /// Returns all actions so far, oldest first.
     public List<Action> actions() {
         return actions;
     }
 
-    /// The resource's own actions so far, oldest first.
+    /// Returns the resource's own actions so far, oldest first.
     public List<Action> actionsOf(Resource resource) {
         return actionIndex(resource).all();
     }
@@ -72,22 +75,23 @@ public final class PlanDraft {
         return orders;
     }
 
-    public Action obtain(Resource resource, TaskName task, Optional<Node> node, Necessity need) {
-        return obtain(resource, task, Interval.ONCE, node, need);
+    public Action obtain(Resource resource, TaskName task, Optional<Node> node, Necessity necessity) {
+        return obtain(resource, task, Interval.ONCE, node, necessity);
     }
 
-    public Action obtain(Resource resource, TaskName task, Node node, Necessity need) {
-        return obtain(resource, task, Interval.ONCE, Optional.of(node), need);
+    public Action obtain(Resource resource, TaskName task, Node node, Necessity necessity) {
+        return obtain(resource, task, Interval.ONCE, Optional.of(node), necessity);
     }
 
-    /// An existing action without a node gets the requested one. A required action stays required after an optional
-    /// request. Actions of unmanaged resources stay optional, except recurring ones.
+    /// Returns the matching action, creating it if necessary. An existing action without a node gets the requested one. A
+    /// required action stays required after an optional request. Actions of unmanaged resources stay optional, except recurring
+    /// ones.
     public Action obtain(
             Resource resource,
             TaskName task,
             Interval interval,
             Optional<Node> node,
-            Necessity need) {
+            Necessity necessity) {
         var actionIndex = actionIndex(resource);
         long millis = interval.millis();
         var known =
@@ -96,9 +100,9 @@ public final class PlanDraft {
                         : actionIndex.of(task, millis);
         Action found =
                 known.isEmpty()
-                        ? make(resource, task, interval, node.orElse(null), need)
+                        ? make(resource, task, interval, node.orElse(null), necessity)
                         : known.getFirst();
-        updateNeed(found, resource, need);
+        updateNeed(found, resource, necessity);
         if (found.node().isPresent() && !found.knowsOwnParameters() && !found.isPseudo())
             found.setOwnParameters(details.parametersOf(found, found.node().get()));
         if (!found.isPseudo()) updateRunnable(found);
@@ -110,8 +114,8 @@ public final class PlanDraft {
             TaskName task,
             Interval interval,
             @Nullable Node node,
-            Necessity need) {
-        Action action = unlisted(resource, task, interval, node, need);
+            Necessity necessity) {
+        Action action = unlisted(resource, task, interval, node, necessity);
         actionIndex(resource).add(action);
         return action;
     }
@@ -121,21 +125,22 @@ public final class PlanDraft {
             TaskName task,
             Interval interval,
             @Nullable Node node,
-            Necessity need) {
+            Necessity necessity) {
         String key = resource.id() + "_" + task + "_" + interval.millis();
         var action =
                 new Action(
                         revision, actions.size() + 1, key, task, interval.millis(), resource, node);
         details.metaOf(resource, task, interval, key).forEach(action::setMeta);
         action.setPrerequisite(details.prerequisiteOf(resource, task));
-        if (need == Necessity.REQUIRED) action.require();
+        if (necessity == Necessity.REQUIRED) action.require();
         if (task.equals(Task.FORGET_HISTORY)) action.allowOnCoordinator();
         register(action);
 
         return action;
     }
 
-    /// A required operation beside any that has the same key. It can't be looked up, so no order by task applies to it.
+    /// Adds a required operation, even if one with the same key exists. It can't be looked up, so no order by task applies to
+    /// it.
     public Action another(Resource resource, TaskName task, Interval interval, Node node) {
         Action action = unlisted(resource, task, interval, node, Necessity.REQUIRED);
         action.setOwnParameters(details.parametersOf(action, node));
@@ -148,20 +153,20 @@ public final class PlanDraft {
         revision.advance();
     }
 
-    /// Changes whenever an action is added or gets its node, and when it becomes required or optional, runnable or not,
-    /// or migratable or not. What was computed from the actions is valid as long as this number stays the same.
+    /// Returns a number that changes whenever an action is added or gets its node, and when it becomes required or optional,
+    /// runnable or not, or migratable or not. Results computed from the actions stay valid as long as the number is the same.
     public int revision() {
         return revision.number();
     }
 
-    private void updateNeed(Action action, Resource resource, Necessity need) {
+    private void updateNeed(Action action, Resource resource, Necessity necessity) {
         boolean isUnmanaged =
                 !details.isManaged(resource)
                         && action.node().isPresent()
                         && !action.isPseudo()
                         && !action.meta().containsKey("interval");
         if (isUnmanaged) action.makeOptional();
-        else if (need == Necessity.REQUIRED) action.require();
+        else if (necessity == Necessity.REQUIRED) action.require();
     }
 
     private void updateRunnable(Action action) {
@@ -178,14 +183,15 @@ public final class PlanDraft {
         }
     }
 
-    /// A pseudo-action that marks a point in time for a collective, such as the start of all its instances.
-    public Action milestone(Resource collective, TaskName task, Necessity need) {
+    /// Obtains a *milestone*: a pseudo-action that marks a point in time for a group, clone or bundle, such as the start of all
+    /// its instances.
+    public Action milestone(Resource collective, TaskName task, Necessity necessity) {
         var known = newest(collective, task);
         if (known.isPresent()) {
-            if (need == Necessity.REQUIRED) known.get().require();
+            if (necessity == Necessity.REQUIRED) known.get().require();
             return known.get();
         }
-        var action = make(collective, task, Interval.ONCE, null, need);
+        var action = make(collective, task, Interval.ONCE, null, necessity);
         action.setPseudo(true);
         action.setRunnable(true);
         return action;
@@ -201,46 +207,46 @@ public final class PlanDraft {
         return action;
     }
 
-    /// A milestone with a key of its own, for notifications.
-    public Action milestone(Resource collective, String key, TaskName task, Necessity need) {
+    /// Obtains a milestone with an explicit key, as notifications need.
+    public Action milestone(Resource collective, String key, TaskName task, Necessity necessity) {
         var known = actionIndex(collective).named(key);
         if (known.isPresent()) {
-            if (need == Necessity.REQUIRED) known.get().require();
+            if (necessity == Necessity.REQUIRED) known.get().require();
             return known.get();
         }
         var action = new Action(revision, actions.size() + 1, key, task, 0, collective, null);
         details.metaOf(collective, task, Interval.ONCE, key).forEach(action::setMeta);
-        if (need == Necessity.REQUIRED) action.require();
+        if (necessity == Necessity.REQUIRED) action.require();
         action.setPseudo(true);
         register(action);
         actionIndex(collective).addNamed(action);
         return action;
     }
 
-    /// An operation whose key doesn't follow from its task, such as a notification.
+    /// Obtains an operation whose key doesn't follow from its task, such as a notification.
     public Action obtainKeyed(
-            Resource resource, String key, TaskName task, Node node, Necessity need) {
+            Resource resource, String key, TaskName task, Node node, Necessity necessity) {
         var known = actionIndex(resource).named(key, node);
         if (known.isPresent()) {
-            updateNeed(known.get(), resource, need);
+            updateNeed(known.get(), resource, necessity);
             return known.get();
         }
         var action = new Action(revision, actions.size() + 1, key, task, 0, resource, node);
         details.metaOf(resource, task, Interval.ONCE, key).forEach(action::setMeta);
         register(action);
         actionIndex(resource).addNamed(action);
-        updateNeed(action, resource, need);
+        updateNeed(action, resource, necessity);
         action.setOwnParameters(details.parametersOf(action, node));
         updateRunnable(action);
         return action;
     }
 
-    /// An action of the cluster itself whose key is its task.
+    /// Obtains a cluster action (one without a resource) whose key is its task.
     public Action clusterAction(String name, Optional<Node> node) {
         return clusterAction(name, TaskName.of(name), node);
     }
 
-    /// The only action of the cluster itself with this key. A new one is optional and runnable.
+    /// Obtains the cluster action with this key. A new one is optional and runnable.
     public Action clusterAction(String key, TaskName task, Optional<Node> node) {
         var known = clusterActions.get(key);
         if (known != null) return known;
@@ -255,47 +261,47 @@ public final class PlanDraft {
         return Optional.ofNullable(clusterActions.get(key));
     }
 
-    /// The resource's milestone or other action with this key.
+    /// Returns the resource's milestone or other action with this key.
     public Optional<Action> named(Resource resource, String key) {
         return actionIndex(resource).named(key);
     }
 
-    /// The resource's newest action for a task, on any node.
+    /// Returns the resource's newest action for a task, on any node.
     public Optional<Action> newest(Resource resource, TaskName task) {
         return actionIndex(resource).newest(task);
     }
 
-    /// The resource's newest action for a task on exactly this node.
+    /// Returns the resource's newest action for a task on exactly this node.
     public Optional<Action> newest(Resource resource, TaskName task, Node node) {
         return actionIndex(resource).newest(task, node);
     }
 
-    /// Actions for this task on this node that don't recur, oldest first. Those without a node get this one.
+    /// Returns the non-recurring actions for this task on this node, oldest first. Actions without a node get this one first.
     public List<Action> adopting(Resource resource, TaskName task, Node node) {
         return actionIndex(resource).adopting(node, task, 0);
     }
 
-    /// Actions for this task that don't recur, oldest first.
+    /// Returns the non-recurring actions for this task, oldest first.
     public List<Action> all(Resource resource, TaskName task) {
         return actionIndex(resource).of(task, 0);
     }
 
-    /// Actions for this task and interval, oldest first.
+    /// Returns the actions for this task and interval, oldest first.
     public List<Action> all(Resource resource, TaskName task, long intervalMillis) {
         return actionIndex(resource).of(task, intervalMillis);
     }
 
-    /// Actions for this task on exactly this node that don't recur, oldest first.
+    /// Returns the non-recurring actions for this task on exactly this node, oldest first.
     public List<Action> exactly(Resource resource, TaskName task, Node node) {
         return actionIndex(resource).on(node, task, 0);
     }
 
-    /// Actions for this task and interval on exactly this node, oldest first.
+    /// Returns the actions for this task and interval on exactly this node, oldest first.
     public List<Action> exactly(Resource resource, TaskName task, Interval interval, Node node) {
         return actionIndex(resource).on(node, task, interval.millis());
     }
 
-    /// How the resource moves, once that is decided.
+    /// Returns how the resource moves, once that is decided.
     public MoveKind moveOf(Primitive resource) {
         return moves.get(resource.index());
     }
@@ -304,18 +310,18 @@ public final class PlanDraft {
         moves.set(resource.index(), move);
     }
 
-    /// The agent will read changed parameters without a restart.
+    /// Records that the agent will reload changed parameters without a restart.
     public void reload(Primitive resource) {
         reloading.add(resource);
     }
 
-    /// A restart makes a reload unnecessary.
+    /// Forgets a reload that a restart has made unnecessary.
     public void dropReload(Resource resource) {
         reloading.remove(resource);
     }
 
-    /// The resource gets no node after all: its stops become required, and its starts and monitors can't run. Monitors
-    /// which check that it is stopped may continue.
+    /// Adjusts the actions of a resource that gets no node after all: its stops become required, and its starts and monitors
+    /// can't run. Monitors which check that it is stopped may continue.
     public void withdraw(Resource resource) {
         for (Action action : actionsOf(resource)) {
             if (action.is(Task.STOP)) action.require();
@@ -325,7 +331,7 @@ public final class PlanDraft {
         }
     }
 
-    /// The instance may not run, even if it was placed, because a partner is missing.
+    /// Records that the instance may not run, even if it was placed, because an instance that it needs is missing.
     public void withhold(Primitive instance) {
         withheld.add(instance);
     }
@@ -364,9 +370,9 @@ public final class PlanDraft {
         return relate(first, then, OrderFlags.of(flag, more));
     }
 
-    /// Makes the settled plan.
+    /// Returns the immutable plan.
     ///
-    /// @param chosen what gets into the transition
+    /// @param chosen the actions that are part of the transition
     public ActionPlan freeze(List<Action> chosen) {
         return new ActionPlan(actions, chosen, moves, reloading, withheld);
     }

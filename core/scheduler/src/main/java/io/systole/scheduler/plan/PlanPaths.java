@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Follows the orders among the actions of a transition.
+/// Finds the actions of a transition that transitively precede or follow given actions.
 public final class PlanPaths {
     private final ActionPlan plan;
     private final Map<PlannedAction, List<PlannedAction>> followers = new HashMap<>();
@@ -23,17 +23,17 @@ public final class PlanPaths {
                 followers.computeIfAbsent(input, _ -> new ArrayList<>(2)).add(action);
     }
 
-    /// The actions, and all that they wait for.
+    /// Returns these actions and all that they wait for.
     public Set<PlannedAction> upTo(Collection<PlannedAction> actions) {
         return reachable(actions, this::inputsOf);
     }
 
-    /// The actions, and all that wait for them.
+    /// Returns these actions and all that wait for them.
     public Set<PlannedAction> from(Collection<PlannedAction> actions) {
         return reachable(actions, it -> followers.getOrDefault(it, List.of()));
     }
 
-    /// The actions of the transition that the filter accepts.
+    /// Returns the actions of the transition that the filter accepts.
     public List<PlannedAction> chosen(Predicate<PlannedAction> filter) {
         return plan.chosen().stream().filter(filter).toList();
     }

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// An action of a settled plan. The {@link ActionPlan} knows its relations to other actions.
+/// The immutable form of an [Action] in a finished plan. Its orders are kept by the [ActionPlan].
 public final class PlannedAction {
     private final int id;
     private final String key;
@@ -54,12 +54,12 @@ public final class PlannedAction {
         return id;
     }
 
-    /// `RSC_TASK_INTERVAL`, or the name of a cluster action.
+    /// Returns `RSC_TASK_INTERVAL`, or the name of a cluster action.
     public String key() {
         return key;
     }
 
-    /// `cancel` for the cancellation of a recurring operation.
+    /// Returns the task, which is `cancel` for the cancellation of a recurring operation.
     public TaskName task() {
         return task;
     }
@@ -77,7 +77,7 @@ public final class PlannedAction {
         return is(Task.FENCE) && "on".equals(meta.get("stonith_action"));
     }
 
-    /// The task of the recurring operation that a cancellation ends.
+    /// If this is a cancellation, returns the task of the recurring operation that it ends.
     public Optional<TaskName> cancelledTask() {
         return cancelledTask;
     }
@@ -137,12 +137,12 @@ public final class PlannedAction {
         return priority;
     }
 
-    /// Written to the graph as `CRM_meta_*`.
+    /// Returns the meta-attributes, which are written to the graph as `CRM_meta_*`.
     public Map<String, String> meta() {
         return meta;
     }
 
-    /// Parameters set on the operation itself.
+    /// Returns the parameters that are set on the operation itself.
     public Map<String, String> ownParameters() {
         return ownParameters;
     }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.plan;
 
-/// An order of a settled plan, seen from the later action.
+/// An order between two actions of an [ActionPlan], seen from the later action.
 ///
 /// @param action the earlier action
 /// @param isTaken whether the later action waits for it

@@ -1,6 +1,7 @@
 package io.systole.scheduler.plan;
 
-/// An order between two actions, seen from one of them: `other` comes before (or after) it.
+/// An edge between two [Action]s of a draft, seen from one of them: `other` comes before or after that action. Unlike an
+/// [ActionOrder], which may name only a resource and a task, it links existing actions.
 public final class Relation {
     private final Action other;
     private OrderFlags flags;
@@ -45,7 +46,7 @@ public final class Relation {
         taken = true;
     }
 
-    /// The action doesn't wait for the other one after all.
+    /// Reverts [#take], so that the action doesn't wait for the other one.
     public void waive() {
         taken = false;
     }

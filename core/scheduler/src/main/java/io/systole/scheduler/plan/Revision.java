@@ -1,7 +1,7 @@
 package io.systole.scheduler.plan;
 
-/// Counts changes of a draft's actions that matter to other actions: of need, runnability, migratability, node and
-/// task.
+/// A change counter by which results computed from a [PlanDraft] are cached. It advances when an action is added, or changes
+/// its node, its task, or whether it is required, runnable or migratable.
 final class Revision {
     private int number;
 

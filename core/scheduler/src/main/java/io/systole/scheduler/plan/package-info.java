@@ -1,7 +1,7 @@
-/// Actions, the orders between them, the draft of a plan, and the settled plan.
+/// The data types of action planning: actions, the orders between them, the mutable draft of a plan, and the finished plan.
 ///
-/// Holds data and decides nothing. The draft keeps the order in which things were added, because the decisions of
-/// Pacemaker's scheduler depend on it.
+/// This package makes no decisions. The draft keeps the order in which things were added, because the decisions of Pacemaker's
+/// scheduler depend on it.
 @NullMarked
 package io.systole.scheduler.plan;
 

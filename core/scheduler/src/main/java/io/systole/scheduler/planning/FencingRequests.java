@@ -18,7 +18,7 @@ import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes fencing and unfencing actions on request.
+/// Adds fencing and unfencing actions to the draft plan, for any stage that requests them.
 ///
 /// Requests for unfencing do nothing if the cluster doesn't use it, or if the resource doesn't need it.
 public final class FencingRequests {
@@ -44,7 +44,7 @@ public final class FencingRequests {
         this.unfences = options.unfencing() && options.fencingEnabled();
     }
 
-    /// The fencing of a node, optional until something requires it.
+    /// Returns the fencing action of a node, which is optional until something requires it.
     public Action fencing(Node node) {
         return fencing(node, operation);
     }
@@ -56,7 +56,7 @@ public final class FencingRequests {
         if (demand.considerPriorityDelay()) PriorityDelay.apply(fence, demand.node(), situation);
     }
 
-    /// The fencing of an unclean node.
+    /// Makes the fencing of an unclean node required, and returns it.
     public Action require(Node node) {
         Action fence = fencing(node);
         fence.require();
@@ -66,19 +66,19 @@ public final class FencingRequests {
         return fence;
     }
 
-    public Action fencing(Node node, String how) {
-        String key = "stonith-" + node.name() + "-" + how;
+    public Action fencing(Node node, String fenceAction) {
+        String key = "stonith-" + node.name() + "-" + fenceAction;
         var known = draft.knownClusterAction(key);
         if (known.isPresent()) return known.get();
         Action fence = draft.clusterAction(key, Task.FENCE, Optional.of(node));
         fence.setMeta("on_node", node.name().value());
         fence.setMeta("on_node_uuid", node.id());
-        fence.setMeta("stonith_action", how);
+        fence.setMeta("stonith_action", fenceAction);
         digests.ifPresent(all -> sign(fence, all.of(node)));
         return fence;
     }
 
-    /// The node remembers these digests, so that a later change is noticed.
+    /// Adds the unfencing digests to the action. The node stores them, so that a later change is noticed.
     private static void sign(Action fence, UnfencingDigests.Summary summary) {
         fence.setMeta("digests-all", summary.all());
         fence.setMeta("digests-secure", summary.secure());
@@ -136,7 +136,7 @@ public final class FencingRequests {
         else draft.relate(stop, unfence, OrderFlag.PULLS_FIRST);
     }
 
-    /// On every node where the resource may run, its stop comes before unfencing and its start afterwards.
+    /// Orders the resource's stop before unfencing and its start afterwards, on every node where it may run.
     public void unfenceBetween(Primitive resource) {
         boolean concerned =
                 unfences
@@ -154,8 +154,7 @@ public final class FencingRequests {
         }
     }
 
-    /// The device has changed, so unfencing must be repeated: on this node or, if that is impossible, wherever the
-    /// device may run.
+    /// Repeats unfencing after the device has changed: on this node or, if that is impossible, wherever the device may run.
     public void unfenceAgain(Primitive device, Node node, String reason) {
         if (!unfences) return;
         var nodes = canBeUnfenced(node) ? List.of(node) : assignment.allowedNodes(device);

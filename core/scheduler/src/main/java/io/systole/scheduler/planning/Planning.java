@@ -9,7 +9,8 @@ import io.systole.scheduler.situation.RecoveryNeed.FencingWanted;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 
-/// One plan in the making: the facts, the node of each resource, and the draft to which the stages add actions and orders.
+/// The context that all action-planning stages share: the cluster's state and constraints, the node of each resource, and the
+/// draft to which they add actions and orders.
 public final class Planning {
     private final Situation situation;
     private final Constraints constraints;
@@ -52,7 +53,7 @@ public final class Planning {
         return fencingRequests;
     }
 
-    /// With the nodes lost and the probes planned so far. The nodes of the resources never change.
+    /// Returns the assignment, updated with the lost nodes and planned probes so far. The nodes of the resources never change.
     public Assignment assignment() {
         return assignment;
     }

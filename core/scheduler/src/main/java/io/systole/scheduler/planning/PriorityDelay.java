@@ -5,7 +5,8 @@ import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 
-/// Delays the fencing of the more important node, so that in a split cluster its side fences the other one first.
+/// Implements `priority-fencing-delay`: delays the fencing of the more important node, so that in a split cluster its side
+/// fences the other one first.
 final class PriorityDelay {
     private PriorityDelay() {}
 

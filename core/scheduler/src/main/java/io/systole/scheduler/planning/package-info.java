@@ -1,4 +1,4 @@
-/// What all stages that plan actions share: the plan in the making, and the requests for fencing.
+/// The context that all action-planning stages share, and their requests for fencing and unfencing.
 @NullMarked
 package io.systole.scheduler.planning;
 

@@ -7,10 +7,11 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.situation.Situation;
 
-/// Where the configuration lets the cluster probe a resource that it knows nothing of.
+/// Decides on which nodes a resource may be probed, according to `enable-startup-probes` and the `resource-discovery` of
+/// location constraints.
 public record Discovery(Situation situation, Assignment assignment) {
 
-    /// Whether a probe follows if the node forgets the resource.
+    /// Whether the resource is probed on the node if its history there is missing.
     public boolean isProbed(Primitive resource, Node node) {
         return allowsProbes(node) && !isExcluded(resource, node);
     }
@@ -20,7 +21,7 @@ public record Discovery(Situation situation, Assignment assignment) {
                 && (!node.isPacemakerRemote() || assignment.of(node).contact().probesAllowed());
     }
 
-    /// Whether the discovery of the resource, or of what it belongs to, is confined to other nodes.
+    /// Whether the discovery of the resource, or of its top-level parent, is confined to other nodes.
     boolean isExcluded(Primitive resource, Node node) {
         if (isExclusive(resource))
             return !assignment.isAllowed(resource, node)
@@ -29,7 +30,7 @@ public record Discovery(Situation situation, Assignment assignment) {
         return assignment.discovery(resource, node) == ResourceDiscovery.NEVER;
     }
 
-    /// Whether no probe is wanted there although the locations let the resource run there.
+    /// Whether probes are disabled on the node although the location constraints let the resource run there.
     boolean isBlindSpot(Primitive resource, Node node) {
         if (isProbed(resource, node)) return false;
         return !isExcluded(resource, node)

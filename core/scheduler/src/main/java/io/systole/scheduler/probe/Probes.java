@@ -38,7 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Plans the probes: on each node, of every resource whose state there is unknown.
+/// Plans a probe for each resource on each node where its state is unknown, and makes starts wait for the results.
 public final class Probes {
     private final PlanDraft draft;
     private final FencingRequests fencingRequests;
@@ -72,7 +72,7 @@ public final class Probes {
         }
     }
 
-    /// After a migration with an uncertain end, probes the nodes that can tell where the resource is.
+    /// After a migration with an uncertain outcome, probes the nodes that can reveal where the resource runs.
     private void probeAfterMigrations() {
         var arrivals = new UnseenArrivals(situation, assignment);
         for (Resource resource : assignment.topLevel()) {
@@ -94,7 +94,8 @@ public final class Probes {
         }
     }
 
-    /// A stray guest that the cluster would stop as soon as it knew of it is left to the operator.
+    /// Whether the cluster would let a stray guest keep running. One that it would stop as soon as a probe found it is left to
+    /// the operator.
     private boolean mayRunOn(Primitive vm, Node host) {
         var scores = assignment.scores(vm);
         List<Node> places = vm.isMigratable() ? scores.nodes() : List.of(host);
@@ -103,7 +104,8 @@ public final class Probes {
                 && places.stream().anyMatch(it -> scores.has(it) && !scores.of(it).isNegative());
     }
 
-    /// The probe waits on its node for a migration that may be running, and the DC counts that time towards its timeout.
+    /// Extends the probe's timeout. The probe waits on its node for a migration that may be running, and the DC counts that
+    /// time.
     private void queueBehindMigration(Action probe, Primitive vm, Node node) {
         Duration migration =
                 TransferTimeout.of(
@@ -124,7 +126,8 @@ public final class Probes {
                 .timeout();
     }
 
-    /// If it still runs on a host that lost its history, a copy elsewhere is incomplete, although its agent calls it running.
+    /// Probes the node after the hosts that lost their history. If the VM still runs on one of those, a copy elsewhere is
+    /// incomplete, although its agent reports it as running.
     private void probeAfter(List<Node> hostsWithoutHistory, Primitive resource, Node node) {
         Action probe = probe(resource, node);
         probe.setMeta(MigrationMeta.REPEATED_PROBE, "1");
@@ -205,8 +208,8 @@ public final class Probes {
         probe.require(); // probes are allowed even for unmanaged resources
         fencingRequests.unfenceBefore(probe, Necessity.REQUIRED);
         boolean active = situation.of(resource).active().contains(node);
-        // An unexpected answer would replace the failed migrate_from, the only record that a
-        // rewrite keeps.
+        // An unexpected result would replace the failed migrate_from, the only record that survives
+        // a rewrite of the history.
         if (!active || situation.of(resource).migration().isOutOfSight())
             probe.setMeta("op_target_rc", "7");
         else if (assignment.currentRole(resource) == Role.PROMOTED)
@@ -246,7 +249,7 @@ public final class Probes {
         return probeIfUnknown(representative(instances, node), node);
     }
 
-    /// One of several anonymous instances is enough: one known there, else one assigned there, else the first.
+    /// Picks the one anonymous instance to probe: one known on the node, else one assigned to it, else the first.
     private Resource representative(List<Resource> instances, Node node) {
         for (Resource instance : instances) if (isKnown(instance, node)) return instance;
         for (Resource instance : instances)

@@ -15,12 +15,15 @@ import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds nodes where a VM may run although it seems to run nowhere. Only the `continuity` policy looks for them.
+/// Finds the nodes to which a VM may have migrated without any history showing it. [Probes] probes them, only under the
+/// `continuity` policy.
 ///
-/// A host can lose its history while a VM migrates away from it. Then no history shows the migration, and the target
-/// still reports that the VM was stopped there long ago. Such a VM is probed before it is started or recovered: on every node whose
-/// last news of it is older than the history of a host that has only ever monitored it, or on all if a host has no history. If its
-/// migrations can outlive their agent, any history counts. A node where a [HiddenOperation] may be starting it is probed, too.
+/// A host can lose its history while a VM migrates away from it. Then the VM seems to run nowhere, and the target still reports
+/// that it was stopped there long ago.
+///
+/// Before such a VM is started or recovered, it is probed on every node whose last result for it is older than the history of a
+/// host that has only ever monitored it, or on all nodes if a host has no history. If its migrations can outlive their agent,
+/// any history counts. A node where a [HiddenOperation] may be starting it is probed, too.
 final class UnseenArrivals {
     private final Situation situation;
     private final Assignment assignment;
@@ -30,7 +33,7 @@ final class UnseenArrivals {
         this.assignment = assignment;
     }
 
-    /// Nodes to probe before the resource is started.
+    /// Returns the nodes to probe before the resource is started.
     List<Node> possible(Primitive resource) {
         boolean isConcerned =
                 (seemsStopped(resource) || seemsFailed(resource))
@@ -73,7 +76,8 @@ final class UnseenArrivals {
                 && !resource.isConnection();
     }
 
-    /// Hosts that may have forgotten a VM of which no start or arrival is known. They are probed even where probes are switched off.
+    /// Returns the hosts that may have lost their history of a VM for which no start or arrival is recorded. They are probed
+    /// even where probes are disabled.
     List<Node> withoutHistory(Primitive resource) {
         if (!isVm(resource) || resource.targetRole() == Role.STOPPED || resource.isRemoved())
             return List.of();
@@ -98,8 +102,8 @@ final class UnseenArrivals {
         return assignment.of(node).online() && assignment.of(node).isClean();
     }
 
-    /// The latest news from a host that the VM may have left unnoticed. A probe that was repeated for this reason is none: else
-    /// the hosts would be probed in turn forever.
+    /// Returns the time of the latest result from a host that the VM may have left unnoticed. Probes that were repeated for
+    /// this reason don't count, or the hosts would be probed in turn forever.
     private long newestSign(Primitive resource, List<OperationHistory> known) {
         var active = situation.of(resource).active();
         boolean outlivesAgent =

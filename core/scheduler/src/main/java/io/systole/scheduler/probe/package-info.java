@@ -1,6 +1,6 @@
 /// Plans the probes that are still needed, and makes starts wait for their results.
 ///
-/// Reads what is known and where resources may run; decides nothing from the results.
+/// This stage reads which states are known and where resources may run. It does not interpret probe results.
 @NullMarked
 package io.systole.scheduler.probe;
 

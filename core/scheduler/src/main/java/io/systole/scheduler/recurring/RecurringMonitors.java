@@ -25,7 +25,8 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Plans the recurring operations of primitives.
+/// Plans the recurring monitors and other recurring operations of a primitive: starts those for its next role and node, and
+/// cancels those for other roles.
 public final class RecurringMonitors {
     private static final Set<Task> NEVER_RECURRING =
             EnumSet.of(
@@ -65,7 +66,8 @@ public final class RecurringMonitors {
         }
     }
 
-    /// With invalid parameters a new monitor would fail, and the resource would be stopped for that.
+    /// Whether changed parameters are still unconfirmed. If they are invalid, a new monitor would fail and get the resource
+    /// stopped.
     private boolean awaitsChangeCheck(Primitive resource) {
         var activity = situation.of(resource);
         return (drift.needsCheck(resource) || activity.change().doubt().isPresent())
@@ -86,7 +88,7 @@ public final class RecurringMonitors {
         return assignment.node(resource).isPresent() ? Role.STARTED : Role.STOPPED;
     }
 
-    /// Operations that can recur and are enabled, except those that are defined twice with the same interval.
+    /// Returns the enabled operations that can recur, except those that are defined twice with the same interval.
     private static Iterable<OperationDefinition> wanted(Primitive resource) {
         var seen = new HashSet<String>();
         var duplicates = new HashSet<String>();
@@ -155,7 +157,8 @@ public final class RecurringMonitors {
         return known.isEmpty() ? Optional.empty() : Optional.of(known.getFirst());
     }
 
-    /// A cancellation does not delete the last failure, so it would be repeated without end.
+    /// Whether the last failure is all that the history has of this operation. A cancellation does not delete that entry, so it
+    /// would be repeated forever.
     private boolean isOnlyFailure(Primitive resource, OperationDefinition operation, Node node) {
         return situation.inventory().policy().has(Behavior.RETRY_FAILED_MONITOR)
                 && !assignment.isManaged(resource)

@@ -1,6 +1,6 @@
 /// Plans monitors and other recurring operations: which are started or cancelled, in which role, and after what.
 ///
-/// Reads the operations' definitions, what runs already and where the resource goes.
+/// This stage reads the operations' definitions, which of them are running already, and where the resource is assigned.
 @NullMarked
 package io.systole.scheduler.recurring;
 

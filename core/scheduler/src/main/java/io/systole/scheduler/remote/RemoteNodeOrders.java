@@ -53,7 +53,7 @@ public final class RemoteNodeOrders {
         planning.markLost(lost);
     }
 
-    /// Also requests fencing of nodes on which something can't be reached any more.
+    /// Adds the orders, and requests fencing of nodes whose resources can't be reached any more.
     public static void add(Planning planning) {
         var remotes = new RemoteNodeOrders(planning);
         if (!planning.situation().inventory().hasRemoteNodes()) return;
@@ -116,13 +116,13 @@ public final class RemoteNodeOrders {
         }
     }
 
-    /// A guest node that is connected now is probed before its VM leaves.
+    /// Whether the guest node is connected, so that it is probed before its VM leaves.
     private boolean isOpen(Primitive connection) {
         return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
                 && situation.of(connection).isActive();
     }
 
-    /// The connection was closed for a migration that was aborted, and the resources inside kept running.
+    /// Whether the connection is closed while the resources inside keep running, as after an aborted migration.
     private boolean isClosed(Primitive connection) {
         return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
                 && !situation.of(connection).isActive();

@@ -9,13 +9,14 @@ import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
-/// What becomes of a remote node, judged by its connection.
+/// The state of a remote node during the transition, derived from its connection resource. [RemoteNodeOrders] chooses its
+/// orders by it.
 enum RemoteState {
-    /// Connected, and it stays connected.
+    /// The node is connected and stays so.
     ALIVE,
-    /// It will be connected again from another host.
+    /// The node will be connected again from another host.
     RECONNECTING,
-    /// Not connected, and its state is unknown.
+    /// The node is not connected, and its state is unknown.
     UNKNOWN,
     /// The connection ends in an orderly manner.
     STOPPED,

@@ -1,7 +1,7 @@
 /// Orders actions on remote and guest nodes: the connection starts before them and ends after them.
 ///
-/// Reads the actions planned on such nodes; orders them relative to the connections, and demands fencing if a
-/// connection can't be recovered. Makes no actions.
+/// This stage orders the actions that are planned on such nodes, and requests fencing if a connection can't be recovered. It
+/// creates no operations.
 @NullMarked
 package io.systole.scheduler.remote;
 

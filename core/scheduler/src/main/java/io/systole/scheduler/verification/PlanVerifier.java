@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Checks four promises, for every order in which the steps of a graph may run and every step that may fail:
+/// Verifies that a transition graph does no harm, independently of the planner. Four invariants must hold for every order in
+/// which the steps may run, and whichever step fails:
 ///
 /// 1. Nothing is stopped or demoted beneath a resource that keeps running and needs it.
 /// 2. Nothing starts or arrives before what it needs is ready.
@@ -44,22 +45,23 @@ public final class PlanVerifier {
     public static List<PlanViolation> breaches(
             Situation situation, Constraints constraints, TransitionGraph graph) {
         if (!graph.hasWork()) return List.of();
-        var check = new PlanVerifier(situation, constraints, graph);
+        var verifier = new PlanVerifier(situation, constraints, graph);
         var requirements = new Requirements(situation.inventory(), constraints);
-        for (Copy copy : check.copies.all()) {
+        for (Copy copy : verifier.copies.all()) {
             for (Requirement need : requirements.of(copy.resource)) {
                 var used =
-                        need.anyOf().stream().flatMap(id -> check.copies.of(id).stream()).toList();
-                check.keeps(copy, need, used);
-                check.startsWhenReady(copy, need, used);
-                check.arrivesWhenReady(copy, need, used);
+                        need.anyOf().stream().flatMap(id -> verifier.copies.of(id).stream()).toList();
+                verifier.keeps(copy, need, used);
+                verifier.startsWhenReady(copy, need, used);
+                verifier.arrivesWhenReady(copy, need, used);
             }
-            check.isAlone(copy);
-            check.isCurrent(copy);
+            verifier.isAlone(copy);
+            verifier.isCurrent(copy);
         }
-        return List.copyOf(check.breaches);
+        return List.copyOf(verifier.breaches);
     }
 
+    /// Reports the steps that stop or demote a copy while `user` still needs it.
     private void keeps(Copy user, Requirement need, List<Copy> used) {
         if (!user.isUp(need.whenPromoted()) || !mayGoOn(user)) return;
         for (Copy copy : used) {
@@ -78,7 +80,7 @@ public final class PlanVerifier {
         }
     }
 
-    /// After a failed start or promotion it counts as up only so that it gets stopped or demoted.
+    /// Whether the copy's start or promotion has failed. It then counts as up only so that it gets stopped or demoted.
     private boolean hasNeverServed(Copy copy, Task comingUp) {
         if (!situation.of(copy.resource).failed()) return false;
         return situation.histories(copy.resource).stream()
@@ -90,7 +92,7 @@ public final class PlanVerifier {
                 .isPresent();
     }
 
-    /// Without quorum or its ticket it may be started elsewhere at any moment.
+    /// Whether the copy has to stop: without quorum or its ticket, the resource may be started elsewhere at any moment.
     private boolean mustStop(Copy copy) {
         boolean lacksQuorum =
                 !situation.quorate()
@@ -117,7 +119,8 @@ public final class PlanVerifier {
                 .anyMatch(it -> it.id() == down.id() || order.precedes(Optional.of(down), it));
     }
 
-    /// A recovery and a shutdown can't wait forever: only for the users on their node that the cluster may stop.
+    /// Whether the step `down` takes away a copy that the user still needs. A recovery or a shutdown can't wait forever, so it
+    /// has to wait only for users on its node that the cluster may stop.
     private boolean isMissed(Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
         Optional<Step> end = user.down(need.whenPromoted());
         if (order.precedes(end, down)) return false;
@@ -163,7 +166,7 @@ public final class PlanVerifier {
                                                         target.arrival().orElseThrow())));
     }
 
-    /// Once it is up, after a restart if there is one.
+    /// Whether the copy stays up, after its restart if there is one.
     private boolean staysUp(Copy copy, Requirement need) {
         Optional<Step> down = copy.down(need.promoted());
         return down.isEmpty()
@@ -231,13 +234,15 @@ public final class PlanVerifier {
         return false;
     }
 
+    /// Reports a start from an outdated definition.
     private void isCurrent(Copy copy) {
         boolean isUnderWay = copy.isUp(false) && copy.down(false).isEmpty();
         if (!isUnderWay && situation.of(copy.resource).unfit().startBans().include(copy.node))
             copy.up(false).ifPresent(it -> breaches.add(new PlanViolation.Outdated(it)));
     }
 
-    /// Fence devices and connections do no harm twice, and anonymous instances are meant to run side by side.
+    /// Reports a start while the resource may be active elsewhere. Fence devices and connections do no harm if they run twice,
+    /// and anonymous instances are meant to run side by side.
     private void isAlone(Copy copy) {
         var resource = copy.resource;
         var start = copy.up(false);
@@ -253,7 +258,8 @@ public final class PlanVerifier {
         }
     }
 
-    /// Without fencing, or with `requires=quorum`, the administrator accepts that it may still run on a lost node.
+    /// Whether the copy has ended before the step. Without fencing, or with `requires=quorum`, the administrator accepts that
+    /// it may still run on a lost node.
     private boolean hasEnded(Copy copy, Step step) {
         if (order.precedes(copy.down(false), step)
                 || order.precedes(copies.fencing(copy.node), step)) return true;

@@ -3,9 +3,10 @@ package io.systole.scheduler.verification;
 import io.systole.model.NodeName;
 import io.systole.transition.Step;
 
-/// Harm that a step may do, in some order of the steps or after the failure of another.
+/// A harmful step that [PlanVerifier] has found in a transition graph. The harm may occur only in some order of the steps, or
+/// after another step has failed.
 public sealed interface PlanViolation {
-    /// The step that does the harm.
+    /// Returns the step that does the harm.
     Step step();
 
     /// The step stops or demotes a resource while another one needs it.
@@ -22,7 +23,8 @@ public sealed interface PlanViolation {
     /// The step starts a VM from a definition that is known to be outdated.
     record Outdated(Step step) implements PlanViolation {}
 
-    /// `the stop of storage on kvm2 may come while db runs on kvm2 and needs it (storage-then-db)`
+    /// Returns a description such as `the stop of storage on kvm2 may come while db runs on kvm2 and needs it
+    /// (storage-then-db)`.
     default String words() {
         String when =
                 switch (this) {

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What each primitive needs, by mandatory orderings and colocations and by its place in a group. All names are
-/// configured ids, without instance numbers.
+/// Derives the dependencies of each primitive for [PlanVerifier], from mandatory orderings, colocations and its place in a
+/// group. All names are configured ids, without instance numbers.
 final class Requirements {
     enum Kind {
         /// Needed for the start only: a one-way ordering, or one with `on-move=keep`.
@@ -37,8 +37,8 @@ final class Requirements {
     }
 
     /// @param anyOf        `minimum` copies of these resources are enough
-    /// @param promoted     they must be promoted
-    /// @param whenPromoted only a promoted user needs them
+    /// @param promoted     whether these copies must be promoted
+    /// @param whenPromoted whether the dependant needs them only while it is promoted
     record Requirement(
             String constraint,
             Kind kind,
@@ -58,7 +58,7 @@ final class Requirements {
     /// Pairs of the later and the earlier resource of an ordering.
     private final Set<List<Resource>> keptDuringMove = new HashSet<>();
 
-    /// By orderings of any kind.
+    /// The resources after which each one starts, by orderings of any kind.
     private final Map<String, Set<String>> startsAfter = new HashMap<>();
 
     Requirements(Inventory inventory, Constraints constraints) {
@@ -76,8 +76,8 @@ final class Requirements {
         return byUser.getOrDefault(idOf(user), Set.of());
     }
 
-    /// The containers of a bundle stand for the bundle. No constraint is about a removed resource, even if a clone has
-    /// its name now.
+    /// Returns the id by which constraints refer to the resource. A bundle's containers stand for the bundle. No constraint
+    /// applies to a removed resource, even if a clone has taken its name.
     static String idOf(Primitive resource) {
         if (resource.isRemoved() && resource.parent().isEmpty()) return "removed " + resource.id();
         return resource.parent().orElse(null) instanceof Bundle bundle

@@ -17,14 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Where each resource is or comes to be, and what the graph does to it there.
+/// Indexes the *copies* of all resources for plan verification. A copy is a resource on one node where it runs or will run,
+/// with the steps of the graph that start, stop or migrate it there.
 final class ResourceCopies {
-    /// A resource on one node. Instances of an anonymous clone differ only in their nodes.
+    /// One resource on one node. Instances of an anonymous clone differ only in their nodes.
     static final class Copy {
         final Primitive resource;
         final Node node;
 
-        /// Before the transition. A resource that may be there counts as started.
+        /// The role before the transition. A resource that may be on the node counts as started.
         private final Role role;
 
         private final Map<TaskName, Step> steps = new HashMap<>(4);
@@ -41,24 +42,25 @@ final class ResourceCopies {
             return promoted ? role == Role.PROMOTED : role != Role.STOPPED;
         }
 
-        /// Its start, or its promotion.
+        /// Returns the step that starts the copy or, if `promoted`, promotes it.
         Optional<Step> up(boolean promoted) {
             return Optional.ofNullable(steps.get(promoted ? Task.PROMOTE : Task.START));
         }
 
-        /// Its stop, or the end of its promotion. The stop that cleans up after a migration ends nothing.
+        /// Returns the step that stops the copy or, if `promoted`, ends its promotion. The stop that cleans up after a
+        /// migration doesn't count.
         Optional<Step> down(boolean promoted) {
             if (promoted && steps.containsKey(Task.DEMOTE))
                 return Optional.of(steps.get(Task.DEMOTE));
             return Optional.ofNullable(steps.get(Task.STOP)).filter(_ -> departure.isEmpty());
         }
 
-        /// The `migrate_to` during which it begins to run here.
+        /// Returns the `migrate_to` during which the resource begins to run here.
         Optional<Step> arrival() {
             return arrival;
         }
 
-        /// The `migrate_from` that confirms that it has left.
+        /// Returns the `migrate_from` that confirms that the resource has left.
         Optional<Step> departure() {
             return departure;
         }
@@ -121,12 +123,12 @@ final class ResourceCopies {
                 });
     }
 
-    /// As the steps name it.
+    /// Returns the name that steps use for the resource.
     private static String name(Primitive resource) {
         return resource.isUnique() ? resource.id() : resource.baseId();
     }
 
-    /// Of an anonymous clone: the instance on the step's node, or else the first.
+    /// Returns the step's resource. For an anonymous clone that is the instance on the step's node, or else the first.
     Optional<Primitive> resourceOf(Step step) {
         return step.resource()
                 .flatMap(name ->

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What a graph guarantees about the order of its steps, whichever of them fail.
+/// Determines for [PlanVerifier] whether a transition graph guarantees that one step has succeeded before another begins,
+/// whichever steps fail.
 final class StepOrder {
     private final Map<Integer, Synapse> synapses = new HashMap<>();
     private final Map<Integer, BitSet> succeeded = new HashMap<>();
@@ -21,7 +22,7 @@ final class StepOrder {
         for (Synapse synapse : graph.synapses()) synapses.put(synapse.step().id(), synapse);
     }
 
-    /// Whether there is such a step, and it has succeeded whenever the later one begins.
+    /// Whether the earlier step exists, and has succeeded whenever the later one begins.
     boolean precedes(Optional<Step> earlier, Step later) {
         return earlier.isPresent()
                 && succeeded
@@ -29,7 +30,8 @@ final class StepOrder {
                         .get(earlier.get().id());
     }
 
-    /// A failure aborts the transition. Only steps of highest priority begin after that, even if an input has failed.
+    /// Returns the steps that must have succeeded before this one. A failure aborts the transition, and only steps of the
+    /// highest priority begin after that, even if an input has failed.
     private BitSet succeededBefore(int step) {
         boolean isAbortable = isAbortable(synapses.get(step));
         var found = new BitSet();

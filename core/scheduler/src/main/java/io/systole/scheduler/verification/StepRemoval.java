@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// Takes steps out of a graph, with all that waits for them.
+/// Removes harmful steps from a transition graph, together with all steps that wait for them.
 ///
-/// Fencing stays, and no longer waits for what is taken out. The recovery of a failed resource stays, with all that it
-/// waits for.
+/// Fencing is never removed, and stops waiting for removed steps. The recovery of a failed resource stays, too, with all steps
+/// that it waits for.
 final class StepRemoval {
     private final Situation situation;
     private final TransitionGraph graph;
@@ -79,7 +79,8 @@ final class StepRemoval {
         return more.stream().filter(this::isVoluntary).toList();
     }
 
-    /// No resource is stopped for a start that will not come, and no instance is notified of a change that will not happen.
+    /// Whether `earlier` only prepares the step, and is removed with it: no resource is stopped for a start that will not come,
+    /// and no instance is notified of a change that will not happen.
     private static boolean prepares(Step earlier, Step step) {
         if (!changesRole(step)) return false;
         if (earlier.operation().equals(Task.NOTIFY)) return true;

@@ -6,11 +6,12 @@ import io.systole.transition.TransitionGraph;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A graph that has been through the [PlanVerifier]. Each breach is a mistake of the planner.
+/// A transition graph after plan verification, with the violations that [PlanVerifier] has found. Each one is a mistake of the
+/// planner.
 ///
-/// @param graph     without the offending steps
-/// @param prevented breaches for which steps were left out
-/// @param accepted  breaches that remain, because the recovery of a failed resource needs their steps
+/// @param graph     the graph without the offending steps
+/// @param prevented violations for which steps were left out
+/// @param accepted  violations that remain, because the recovery of a failed resource needs their steps
 public record VerifiedGraph(
         TransitionGraph graph, List<PlanViolation> prevented, List<PlanViolation> accepted) {
     public VerifiedGraph {
@@ -18,17 +19,18 @@ public record VerifiedGraph(
         accepted = List.copyOf(accepted);
     }
 
-    /// Checks again after each removal: a resource that no longer leaves keeps what it needs.
+    /// Verifies the graph and removes the offending steps. This repeats after each removal, because a resource that doesn't
+    /// leave after all still needs its dependencies.
     public static VerifiedGraph of(
             Situation situation, Constraints constraints, TransitionGraph planned) {
         var prevented = new ArrayList<PlanViolation>();
         TransitionGraph graph = planned;
         while (true) {
-            var breaches = PlanVerifier.breaches(situation, constraints, graph);
-            if (breaches.isEmpty()) return new VerifiedGraph(graph, prevented, breaches);
+            var violations = PlanVerifier.breaches(situation, constraints, graph);
+            if (violations.isEmpty()) return new VerifiedGraph(graph, prevented, violations);
             var removal = new StepRemoval(situation, graph);
-            var avoidable = breaches.stream().filter(it -> removal.isVoluntary(it.step())).toList();
-            if (avoidable.isEmpty()) return new VerifiedGraph(graph, prevented, breaches);
+            var avoidable = violations.stream().filter(it -> removal.isVoluntary(it.step())).toList();
+            if (avoidable.isEmpty()) return new VerifiedGraph(graph, prevented, violations);
             prevented.addAll(avoidable);
             graph = removal.without(avoidable.stream().map(PlanViolation::step).toList());
         }

@@ -1,6 +1,6 @@
-/// Checks a finished transition graph for harm, and leaves out the steps that would do it.
+/// Plan verification: finds the steps of a finished transition graph that could do harm, and removes them.
 ///
-/// Sees only the state, the constraints and the graph, so that a mistake of the planner is not repeated here.
+/// It uses only the cluster's state, the constraints and the graph, so that a mistake of the planner is not repeated here.
 @NullMarked
 package io.systole.scheduler.verification;
 

@@ -8,8 +8,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/// Compares ways to balance on the same generated weeks: `BalanceBenchmark FIRST-SEED RUNS`. Prints a table of the CPU demand that
-/// was not served in percent, the migrations a day, and the GiB moved a day. A migration takes no time and costs no CPU.
+/// Compares load balancing strategies on the same generated week-long workloads: `BalanceBenchmark FIRST-SEED RUNS`. Prints a
+/// table of the unserved CPU demand in percent, the migrations per day, and the GiB moved per day. A migration takes no time
+/// and costs no CPU.
 public final class BalanceBenchmark {
     private static final List<Integer> SIZES = List.of(3, 8, 16);
 
@@ -50,16 +51,16 @@ public final class BalanceBenchmark {
         }
     }
 
-    static Result run(Workload work, Strategy strategy) {
-        int[] places = IntStream.range(0, work.vms()).map(vm -> vm % work.hosts()).toArray();
+    static Result run(Workload workload, Strategy strategy) {
+        int[] places = IntStream.range(0, workload.vms()).map(vm -> vm % workload.hosts()).toArray();
         double needed = 0;
         double unserved = 0;
         double migrations = 0;
         double moved = 0;
         for (int minute = 0; minute < Workload.MINUTES; minute++) {
-            var demands = new double[work.hosts()];
+            var demands = new double[workload.hosts()];
             for (int vm = 0; vm < places.length; vm++)
-                demands[places[vm]] += work.demand(vm, minute);
+                demands[places[vm]] += workload.demand(vm, minute);
             for (double demand : demands) {
                 needed += demand;
                 unserved += Math.max(0, demand - Workload.HOST_CORES);
@@ -68,7 +69,7 @@ public final class BalanceBenchmark {
             if (move.isEmpty()) continue;
             places[move.get().vm()] = move.get().target();
             migrations++;
-            moved += work.memory(move.get().vm()) / 1024.0;
+            moved += workload.memory(move.get().vm()) / 1024.0;
         }
         return new Result(
                 100 * unserved / needed, migrations / Workload.DAYS, moved / Workload.DAYS);

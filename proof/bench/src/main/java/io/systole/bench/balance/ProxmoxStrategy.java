@@ -3,8 +3,9 @@ package io.systole.bench.balance;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// The formula of Proxmox VE 9.2. A host's load is the mean of its shares of CPU and memory. If the imbalance of the hosts is
-/// above the threshold, the best single move is made, provided that it gains a tenth.
+/// Balances load by the formula of Proxmox VE 9.2, for comparison in [BalanceBenchmark]. A host's load is the mean of its
+/// shares of CPU and memory. If the imbalance of the hosts is above the threshold, the best single move is made, provided that
+/// it reduces the imbalance by a tenth.
 record ProxmoxStrategy(Workload work, double threshold) implements Strategy {
     private static final double MOST_MEMORY = 0.95 * Workload.HOST_MEMORY;
 
@@ -48,7 +49,7 @@ record ProxmoxStrategy(Workload work, double threshold) implements Strategy {
         return move;
     }
 
-    /// Standard deviation / mean / √(hosts − 1).
+    /// Returns standard deviation / mean / √(hosts − 1) of the hosts' loads.
     private double imbalance(double sum, double squares) {
         double mean = sum / work.hosts();
         return Math.sqrt(Math.max(0, squares / work.hosts() - mean * mean) / (work.hosts() - 1))

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// `balance=auto` with the product's meters and ranking. There are no constraints, so the scheduler would accept each move.
+/// Balances load as `balance=auto` does, with the product's meters and ranking, for [BalanceBenchmark]. There are no
+/// constraints, so the scheduler would accept each move.
 final class SystoleStrategy implements Strategy {
     private static final LoadReport.Amount CAPACITY =
             new LoadReport.Amount(Workload.HOST_CORES, Workload.HOST_MEMORY);

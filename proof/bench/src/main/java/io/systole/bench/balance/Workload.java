@@ -4,7 +4,8 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// The demand of 20 VMs for each host, minute by minute. On average they need 65 % of the CPU and 60 % of the memory.
+/// A generated week of CPU and memory demand, minute by minute, with 20 VMs per host. On average they need 65 % of the CPU and
+/// 60 % of the memory.
 final class Workload {
     static final int HOST_CORES = 32;
     static final long HOST_MEMORY = 256 * 1024;
@@ -25,7 +26,7 @@ final class Workload {
     private final int hosts;
     private final long[] memory;
 
-    /// By VM and step.
+    /// The CPU demand in cores, by VM and five-minute step.
     private final double[][] cores;
 
     private Workload(int hosts, long[] memory, double[][] cores) {
@@ -90,7 +91,7 @@ final class Workload {
         return hosts;
     }
 
-    /// In MiB.
+    /// Returns the VM's memory in MiB.
     long memory(int vm) {
         return memory[vm];
     }

@@ -1,4 +1,4 @@
-/// Load balancing on generated loads, beside the formula of Proxmox.
+/// A benchmark that compares Systole's load balancing with the formula of Proxmox on generated workloads.
 @NullMarked
 package io.systole.bench.balance;
 
