@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Serves API and page: to this host's users by a socket, to all others over TLS. What can't be served yet is reported once, and tried
-/// again and again: an address may come later than this daemon, and a port may become free.
+/// Starts the server for the API and the web UI in `systoled`: on a UNIX socket for local users, and over TLS for all others. A
+/// failure is reported once and retried, because an address may come up later than this daemon, and a port may become free.
 final class ApiService {
     static final Path SOCKET = LocalServer.USUAL_SOCKET;
     static final Duration PAUSE = Duration.ofSeconds(10);
@@ -62,9 +62,9 @@ final class ApiService {
         this.log = log;
     }
 
-    /// Returns when all is served.
+    /// Returns once both listeners are up.
     ///
-    /// @param peers whose daemons may sign in
+    /// @param peers the other hosts' daemons, which may sign in
     Identity start(Peers peers) throws InterruptedException {
         ApiServer server = untilItWorks(socket.toString(), () -> serveThisHost(peers));
         return untilItWorks(text(settings.listen()), () -> serveAll(server));
@@ -99,7 +99,7 @@ final class ApiService {
                         cluster,
                         List.of(new Listener.UnixSocket(socket)),
                         new PeerAuthenticator(users, password -> isProof(password, peers)));
-        // Who may write to it, may call: root and members of the group haclient.
+        // Whoever may write to the socket may call the API: root and the group haclient.
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
         return server;
     }
@@ -143,7 +143,8 @@ final class ApiService {
         return "%s:%d".formatted(address.getHostString(), address.getPort());
     }
 
-    /// Where this daemon listens on all addresses, the others find it by the name of the host.
+    /// Returns the address to announce. It is only a port if the daemon listens on all addresses; the others then use the host's
+    /// name.
     private static String forPeers(InetSocketAddress address) {
         return address.getAddress().isAnyLocalAddress() ? ":" + address.getPort() : text(address);
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// `balance=auto`: on the DC, requests the move that relieves a full host.
+/// The task of `systoled` for `balance=auto`: on the DC, it requests a migration that relieves an overloaded host.
 record Balancer(
         Cluster cluster,
         Predicate<Element> isCoordinator,

@@ -28,11 +28,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// All that `systoled` does on a host, put together.
+/// Assembles and starts the parts of `systoled`: the cluster connection, the journal, the API server and the periodic tasks.
 final class Daemon {
     private static final Path HISTORY = Journal.DEFAULT_DIRECTORY;
 
-    /// Time alone may settle a cluster.
+    /// Requests are advanced at least this often, because a step can become due without a change of the CIB.
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
 
     private final Settings settings;
@@ -98,7 +98,7 @@ final class Daemon {
                 .start();
     }
 
-    /// Waits for Pacemaker as long as need be.
+    /// Retries until Pacemaker answers.
     private LiveCluster connect() {
         while (true) {
             try {
@@ -110,8 +110,8 @@ final class Daemon {
     }
 
     private void write(CibUpdate update) {
-        boolean hasJustBegunToListen = update.patch().isEmpty();
-        if (hasJustBegunToListen) lossDelay = CorosyncTimeouts.untilLoss(Programs.ofThisHost());
+        boolean isFullRead = update.patch().isEmpty();
+        if (isFullRead) lossDelay = CorosyncTimeouts.untilLoss(Programs.ofThisHost());
         history.write(
                 lossDelay
                         .map(delay ->
@@ -119,7 +119,7 @@ final class Daemon {
                                         LossDelay.notedIn(update.document(), delay),
                                         update.patch()))
                         .orElse(update));
-        if (hasJustBegunToListen) missed.look();
+        if (isFullRead) missed.look();
     }
 
     private void serve(LiveCluster cluster) throws InterruptedException {
@@ -136,11 +136,11 @@ final class Daemon {
                 new ApiService(
                         served, settings, state, ApiService.SOCKET, ApiService.PAUSE, tasks, log);
         self = Optional.of(service.start(new Peers(tools)));
-        // Now the others can be told how to ask this host.
+        // This host's address can now be announced to the others.
         missed.look();
     }
 
-    /// By itself the serial collector frees old documents only when the heap has reached its limit.
+    /// By itself the serial collector frees old CIBs only when the heap has reached its limit.
     private void releaseMemory() {
         if (Runtime.getRuntime().totalMemory() <= collectedHeap) return;
         System.gc();

@@ -16,9 +16,10 @@ import java.time.Period;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Writes this host's journal. Where that can't be done there is a gap in the history, and nothing else.
+/// Writes each update of the CIB to this host's [Journal]. A failure is reported and retried, and only leaves a gap in the
+/// history.
 final class HistoryWriter {
-    /// Each attempt writes the whole document.
+    /// The pause after a failure, because each attempt writes the whole CIB.
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final Path directory;
@@ -36,7 +37,7 @@ final class HistoryWriter {
         this.status = tasks.task("history", "The history is written again.");
     }
 
-    /// Closes the files of earlier versions to other users, without waiting for Pacemaker.
+    /// Opens the journal without waiting for Pacemaker, which makes the files of earlier versions unreadable for other users.
     synchronized void open() {
         try {
             journal = new Journal(directory, kept);
@@ -68,7 +69,7 @@ final class HistoryWriter {
         }
     }
 
-    /// Without the name of the file, which may change with each attempt.
+    /// Returns the cause without the file name, which may change with each attempt.
     private static String cause(IOException failure) {
         if (!(failure instanceof FileSystemException it))
             return String.valueOf(failure.getMessage());

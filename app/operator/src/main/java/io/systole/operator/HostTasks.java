@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /// The [PeriodicTask]s by which `systoled` supervises its own host and publishes the host's reports.
 ///
-/// They rest while the connection to Pacemaker is lost, because the CIB may then be out of date.
+/// They pause while the connection to Pacemaker is lost, because the CIB may then be out of date.
 record HostTasks(
         NodeName host,
         LiveCluster cluster,

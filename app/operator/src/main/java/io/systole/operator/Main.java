@@ -4,8 +4,8 @@ import io.systole.operator.settings.Settings;
 import io.systole.operator.settings.SettingsFile;
 import java.util.Optional;
 
-/// `systoled`: started by systemd, without arguments, as the user hacluster. It may be killed at any moment: all that must last
-/// stands in the cluster's document and in the journal.
+/// The entry point of `systoled`, which systemd starts without arguments as the user hacluster. It may be killed at any moment:
+/// all lasting state is in the CIB and in the journal.
 ///
 /// Exit code 1 after a bug in Systole; systemd starts it again. 78 if the settings can't be used.
 public final class Main {
@@ -20,7 +20,7 @@ public final class Main {
                     "Internal error, please report it with the archive of `systole report`. The cluster is not affected.");
             Runtime.getRuntime().halt(1);
         });
-        // The server's log in one line, as all others: the journal adds the time.
+        // One line per server log entry, like all others: journald adds the time.
         System.setProperty("java.util.logging.SimpleFormatter.format", "%5$s%6$s%n");
         Optional<Settings> settings = settings();
         if (settings.isEmpty()) System.exit(INVALID_SETTINGS);

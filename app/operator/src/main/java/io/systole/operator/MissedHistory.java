@@ -31,13 +31,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Takes from the other hosts what happened while this one was off or did not listen, also before its first start. In turn it tells them how to ask it.
+/// Fills the gaps in this host's journal from the other hosts' daemons: the times when it was off or disconnected, and before its
+/// first start. It also announces this daemon's address, so that they can do the same.
 final class MissedHistory {
     /// After its start a host needs some time to join the cluster, and the others may start at the same time.
     static final List<Duration> PAUSES =
             Stream.of(2, 5, 10, 10, 15, 15, 30, 30, 60).map(Duration::ofSeconds).toList();
 
-    /// What this host knows already is not asked again.
+    /// A request to one host about one gap. It is not repeated once it has been answered.
     private record Question(NodeName host, JournalGap gap) {}
 
     private static final DateTimeFormatter TIME =
@@ -54,9 +55,9 @@ final class MissedHistory {
     private final Semaphore occasions = new Semaphore(0);
     private final Set<Question> answered = new HashSet<>();
 
-    /// @param directory of this host's journal
+    /// @param directory the directory of this host's journal
     /// @param kept   how long the history is kept
-    /// @param pauses before each attempt
+    /// @param pauses the wait before each attempt
     MissedHistory(
             Path directory,
             Period kept,
@@ -74,7 +75,7 @@ final class MissedHistory {
         this.failures = new RecurringFailure(log);
     }
 
-    /// This host has just begun to listen, or has missed something.
+    /// Starts a new series of attempts. Call this when the daemon has just connected, or has missed something.
     void look() {
         occasions.release();
     }
@@ -123,14 +124,14 @@ final class MissedHistory {
                             .atStartOfDay()
                             .toInstant(ZoneOffset.UTC);
             for (JournalGap gap : journal.unknownSince(oldest)) {
-                var question = new Question(host, gap);
-                if (answered.contains(question)) continue;
+                var request = new Question(host, gap);
+                if (answered.contains(request)) continue;
                 String path =
                         "/v1/journal?from=%s&until=%s".formatted(gap.earliest(), gap.latest());
                 try (InputStream history = PeerConnection.get(self, peer, path)) {
                     gap.fill(directory, kept, history);
                 }
-                answered.add(question);
+                answered.add(request);
                 if (!journal.unknownSince(oldest).contains(gap))
                     log.accept("%s was taken from %s.".formatted(text(gap), host));
             }

@@ -6,7 +6,7 @@ import io.systole.operator.peer.Peer;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Lets in the daemons of the other hosts, besides the users of this one.
+/// Authenticates the daemons of the other hosts, as viewers, and delegates all other users of the API to `users`.
 ///
 /// @param isProof whether a password shows that the caller is such a daemon
 record PeerAuthenticator(Authenticator users, Predicate<String> isProof) implements Authenticator {

@@ -3,7 +3,7 @@ package io.systole.operator;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Something that may fail again and again: reported when it begins or changes, and when it is over.
+/// Logs a recurring failure without repeating it: only when it begins, changes or ends.
 final class RecurringFailure {
     private final Consumer<String> log;
     private Optional<String> reported = Optional.empty();

@@ -11,12 +11,13 @@ import io.systole.model.Policy;
 import java.time.InstantSource;
 import java.util.function.Predicate;
 
-/// Sees operator requests through to their end: maintenance runs continue, and rules and notes that have done their work are removed.
+/// The task of `systoled` that drives operator requests to completion: it advances maintenance runs, and removes location rules
+/// and notes that have served their purpose.
 ///
-/// How far a request has come stands in the document, so any host can continue with it. Only that of the DC does. While the DC
-/// changes there may be two for a moment: then the slower one's step is refused.
+/// A request's progress is in the CIB, so any host could continue it; only the DC does. While the DC changes, two hosts may try
+/// for a moment: then the slower one's step is refused.
 ///
-/// @param isCoordinator whether this host coordinates the cluster, by its document
+/// @param isCoordinator whether this host is the DC according to a CIB
 record RequestDriver(
         Cluster cluster, Predicate<Element> isCoordinator, InstantSource clock, TaskStatus status) {
     /// Takes the next step, if one is due. To be called after each change, and from time to time.

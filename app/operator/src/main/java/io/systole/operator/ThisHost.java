@@ -8,7 +8,8 @@ import io.systole.pacemaker.tools.ToolException;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Which of the cluster's hosts this one is. Pacemaker has to run to report it, so it is asked until it answers.
+/// Finds and caches the node name of this host. Only a running Pacemaker can report it, so the query is repeated until it
+/// succeeds.
 final class ThisHost {
     private final PacemakerTools tools;
     private Optional<NodeName> name = Optional.empty();

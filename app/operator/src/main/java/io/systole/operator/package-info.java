@@ -1,6 +1,7 @@
-/// `systoled`, the operator's daemon of a host: it writes down what happens in the cluster, and sees operator requests through.
+/// `systoled`, the daemon on each host: it records the CIB's history, serves the API and the web UI, supervises its host, and
+/// drives operator requests to completion.
 ///
-/// The cluster does not need it. Knows nothing of commands and pages, and decides nothing about resources.
+/// The cluster runs without it, and only the scheduler places resources.
 @NullMarked
 package io.systole.operator;
 

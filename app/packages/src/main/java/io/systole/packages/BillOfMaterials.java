@@ -30,8 +30,8 @@ import java.util.zip.ZipFile;
 
 /// Writes the software bill of materials of the packages, and the third-party notices that follow from it.
 ///
-/// Maven's bill has the libraries. This keeps those that are really packed, and adds the Java runtime and what the web UI brings.
-/// It must run on that runtime, which describes itself.
+/// Maven's bill lists the libraries. This keeps those that are really packaged, and adds the Java runtime and the web UI's
+/// library and fonts. It must run on the packaged runtime, whose version and modules it records.
 public final class BillOfMaterials {
     private static final Pattern LEGAL =
             Pattern.compile("(?i)(META-INF/)?[^/]*(LICENSE|NOTICE)[^/]*(?<!\\.class)");
@@ -170,16 +170,16 @@ public final class BillOfMaterials {
                                 "purl",
                                 self));
         product.put("licenses", List.of(Map.of("expression", "Apache-2.0")));
-        var packed = components.stream().map(it -> text(it.entry(), "bom-ref")).toList();
-        var dependencies = new ArrayList<>(List.of(dependency(self, packed)));
+        var packaged = components.stream().map(it -> text(it.entry(), "bom-ref")).toList();
+        var dependencies = new ArrayList<>(List.of(dependency(self, packaged)));
         objects(maven, "dependencies")
-                .filter(it -> packed.contains(text(it, "ref")))
+                .filter(it -> packaged.contains(text(it, "ref")))
                 .forEach(it ->
                         dependencies.add(
                                 dependency(
                                         text(it, "ref"),
                                         it.get("dependsOn") instanceof List<?> used
-                                                ? packed.stream().filter(used::contains).toList()
+                                                ? packaged.stream().filter(used::contains).toList()
                                                 : List.of())));
         var bill = new LinkedHashMap<String, Object>();
         bill.put("bomFormat", "CycloneDX");

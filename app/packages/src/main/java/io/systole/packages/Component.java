@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Something in the packages that others have made, or one of Systole's modules.
+/// One component in the bill of materials of the packages: third-party software, or one of Systole's modules.
 ///
-/// @param entry as CycloneDX describes it
+/// @param entry its JSON object in the CycloneDX format
 /// @param texts the licences and notices that come with it
 record Component(Map<?, ?> entry, List<String> texts) {
-    /// A component that Maven does not know of.
+    /// Returns the entry for a component that Maven does not know of.
     static Map<String, Object> entry(
             String type, String name, String version, String purl, String licence, String website) {
         var entry = new LinkedHashMap<String, Object>();
@@ -42,7 +42,7 @@ record Component(Map<?, ?> entry, List<String> texts) {
         return text(entry, "group").equals("io.systole");
     }
 
-    /// `picocli 4.7.7`
+    /// Returns the name and version, such as `picocli 4.7.7`.
     String title() {
         return (text(entry, "name") + " " + text(entry, "version")).strip();
     }

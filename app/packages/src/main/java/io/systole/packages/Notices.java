@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// The third-party components with their licences, and then each text that they bring, once.
+/// Generates the file `THIRD-PARTY-NOTICES`: each third-party component with its licences, and then each distinct licence text.
 final class Notices {
     private Notices() {}
 
     static String of(List<Component> components) {
-        var page =
+        var notices =
                 new StringBuilder(
                         """
                         Systole contains the following third-party software. This list is generated from sbom.cdx.json.
@@ -21,15 +21,15 @@ final class Notices {
             if (it.isOurs()) continue;
             if (it.licences().isEmpty())
                 throw new IllegalStateException(it.title() + " declares no licence");
-            page.append("%s\n    %s\n".formatted(it.title(), String.join(", ", it.licences())));
-            it.website().ifPresent(url -> page.append("    ").append(url).append('\n'));
+            notices.append("%s\n    %s\n".formatted(it.title(), String.join(", ", it.licences())));
+            it.website().ifPresent(url -> notices.append("    ").append(url).append('\n'));
             for (String text : it.texts())
                 owners.computeIfAbsent(text, _ -> new ArrayList<>()).add(it.title());
         }
         owners.forEach((text, titles) ->
-                page.append(
+                notices.append(
                         "\n%s\n%s\n\n%s\n"
                                 .formatted("=".repeat(79), String.join("\n", titles), text)));
-        return page.toString();
+        return notices.toString();
     }
 }

@@ -1,4 +1,4 @@
-/// What `make-package` needs Java for. None of it is in the packages.
+/// Build-time tools for `make-package`, which write the bill of materials and the third-party notices. They are not shipped.
 @NullMarked
 package io.systole.packages;
 

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Gives a host whose controller has died a while to have it back.
+/// Delays scheduling for up to 30 s while a host's Pacemaker controller has died, so that the host is not fenced.
 ///
-/// Pacemaker starts the controller again within seconds, and the host's resources keep running. But the next coordinator may ask
-/// before that, and then any scheduler takes the host for lost: it would be fenced with all that runs well there. A host that
-/// has left the membership is another matter: it is not waited for.
+/// Pacemaker restarts the controller within seconds, and the host's resources keep running. But the next DC may request a plan
+/// before that, and any scheduler would then fence the host with all its healthy resources. A host that has left the membership
+/// is not waited for.
 final class AbsentControllers {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Map<String, Instant> absentSince = new HashMap<>();
 
-    /// A host that is worth waiting for now.
+    /// Returns a host that scheduling should still wait for.
     Optional<String> awaited(Element document, Instant now) {
         Optional<String> awaited = Optional.empty();
         for (Element state : document.child("status").map(Element::children).orElse(List.of())) {
@@ -41,7 +41,7 @@ final class AbsentControllers {
                 && state.attribute("expected", "").equals("member");
     }
 
-    /// Since 2.1.7 both attributes hold the time since when it is so, or 0.
+    /// Interprets `in_ccm` or `crmd`. Since Pacemaker 2.1.7 they hold a timestamp for true, and 0 for false.
     static boolean isYes(String value) {
         return switch (value) {
             case "", "0", "false", "offline" -> false;

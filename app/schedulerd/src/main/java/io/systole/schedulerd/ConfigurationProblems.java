@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Checks each new configuration, and logs its worst problem once.
+/// Validates each new configuration that the scheduler daemon receives, and logs its worst problem once.
 final class ConfigurationProblems {
     private static final String NAME = "the configuration";
 
@@ -28,7 +28,7 @@ final class ConfigurationProblems {
         return CibValidator.check(CibValues.withStatus(document, Element.of("status")), NAME);
     }
 
-    /// Among which inputs the document is saved for its configuration's sake.
+    /// Validates the configuration if it has changed, and returns the series of saved inputs that its problems call for.
     InputSeries check(Element document) {
         var now =
                 Stream.of("admin_epoch", "epoch", "crm_feature_set", "validate-with")

@@ -8,16 +8,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What the controller is told to do, and what is kept of it.
+/// The scheduler daemon's result for one request: the transition graph for the controller, and what to log, save and publish.
 ///
 /// @param transition the number of the transition
 /// @param graph      as XML
-/// @param series     among which documents that of the request is saved
-/// @param kept       how many of these are kept; −1 for all
+/// @param series     the series in which the request's CIB is saved
+/// @param kept       how many files of that series are kept; −1 for all
 /// @param summary    a line for each resource and node to which something happens
-/// @param atRest     empty as long as anything is still to be done
-/// @param notice     what the administrator must know of it
-/// @param askAgain   when Systole depends on being asked again
+/// @param atRest     what to publish when the cluster is idle; empty while there is work to do
+/// @param notice     a problem that the administrator must know of
+/// @param askAgain   the time at which Systole needs another request from the controller
 record DaemonDecision(
         int transition,
         String graph,
@@ -28,7 +28,7 @@ record DaemonDecision(
         Optional<AtRest> atRest,
         Optional<SchedulerNotice> notice,
         Optional<Instant> askAgain) {
-    /// @param stays what stays where it should have left
+    /// @param stays the resources that are held on a node which they should leave
     record AtRest(List<HeldResource> stays, List<UnconfirmedFailureState> alarms) {
         static final AtRest NOTHING = new AtRest(List.of(), List.of());
     }

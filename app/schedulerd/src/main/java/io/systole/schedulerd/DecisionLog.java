@@ -9,16 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Keeps for people and tools what was decided: the saved document, and lines in the log in the words of Pacemaker's own
-/// scheduler, which tools look for.
+/// Logs each decision of the scheduler daemon and saves its input CIB. The log lines use the wording of Pacemaker's own
+/// scheduler, which tools search for.
 ///
-/// A large document takes a second to be compressed, which the next request does not wait for: a thread of its own saves, one
-/// document at a time.
+/// Compressing a large CIB takes a second, so a background thread saves them, one at a time, and the next request does not wait.
 final class DecisionLog {
     private final InputArchive archive;
     private final PacemakerLog log;
 
-    /// The version of the document that was saved last, and where.
+    /// The root attributes of the CIB that was saved last, which include its version.
     private Map<String, String> version = Map.of();
 
     private Optional<SchedulerNotice> logged = Optional.empty();
@@ -30,7 +29,7 @@ final class DecisionLog {
         this.log = log;
     }
 
-    /// Where the document of the request will be saved, or is already because it is still that of the last request.
+    /// Returns the file for the request's CIB: a new one, or the last one if the CIB is unchanged.
     Slot slotFor(SchedulerRequest request, DaemonDecision decision) {
         boolean isSaved =
                 saved.filter(slot -> slot.series() == decision.series()).isPresent()

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds hosts whose transient attributes are missing from the document, and gives them a while to come back.
+/// Delays scheduling for up to 10 s while a host's transient attributes are missing from the CIB.
 ///
 /// When a controller dies, as the DC's does with its scheduler, the others erase the attributes of its host. The attribute
 /// daemons still have them, and so see no reason to write them again. A plan without them would move all that depends on
@@ -18,12 +18,12 @@ import java.util.Optional;
 final class ErasedAttributes {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /// Each controller sets it when it starts.
+    /// An attribute that each controller sets when it starts.
     private static final String ALWAYS_THERE = "#feature-set";
 
     private final Map<String, Instant> erasedSince = new HashMap<>();
 
-    /// A host that is worth waiting for now.
+    /// Returns a host that scheduling should still wait for.
     Optional<String> awaited(Element document, Instant now) {
         boolean isConclusive =
                 CibValues.option(document, "dc-version")

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
-/// The newest request of each client, on its way from libqb's thread to the one that decides. The controller asks
-/// again at each change of the document, and drops answers to older requests.
+/// A queue from libqb's thread to the scheduling thread that keeps only the newest request of each client. The controller sends a
+/// new request at each change of the CIB, and drops the replies to older ones.
 final class LatestRequests {
     /// @param bufferSize how many bytes the client can take at once
     record Asked(IpcConnection client, int bufferSize, Message message) {}
@@ -29,7 +29,7 @@ final class LatestRequests {
         return waiting.isEmpty();
     }
 
-    /// Waits for a request, but no longer than this.
+    /// Waits up to this time for a request, and returns whether none has come.
     synchronized boolean staysEmptyFor(Duration time) throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         while (waiting.isEmpty() && end - System.nanoTime() > 0)
@@ -37,7 +37,7 @@ final class LatestRequests {
         return waiting.isEmpty();
     }
 
-    /// Whether the client has asked again since this one was taken.
+    /// Returns whether the client has sent a newer request since this one was taken.
     synchronized boolean isOutdated(Asked taken) {
         return waiting.containsKey(taken.client());
     }

@@ -9,10 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
-/// Started by Pacemaker, without arguments, on every host.
+/// The entry point of Systole's `pacemaker-schedulerd`, which Pacemaker starts on every host without arguments.
 ///
-/// Exit codes: 0 when asked to end, 1 for anything else; Pacemaker starts it again then. It reads others as orders: 100 ends
-/// Pacemaker on the host, 101 resets the machine.
+/// It exits with 0 when asked to, and otherwise with 1, after which Pacemaker restarts it. Other codes would be orders to
+/// Pacemaker: 100 stops it on the host, 101 resets the host.
 public final class Main {
     private Main() {}
 
@@ -27,7 +27,7 @@ public final class Main {
         } catch (RuntimeException | LinkageError failure) {
             log.error("Systole can't continue, and Pacemaker will restart it: " + failure);
         } finally {
-            // At once, whatever still runs.
+            // Exit at once, whatever threads still run.
             Runtime.getRuntime().halt(code);
         }
     }
@@ -51,7 +51,7 @@ public final class Main {
         return version == null ? "built-from-source" : version;
     }
 
-    /// Asked to end by a signal: the serving thread closes the service and ends the process.
+    /// Handles a termination signal: the serving thread closes the service and ends the process.
     private static void end(SchedulerDaemon daemon, Thread serving) {
         daemon.stop();
         try {

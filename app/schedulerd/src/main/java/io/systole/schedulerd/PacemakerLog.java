@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/// Writes lines into the log that all daemons of Pacemaker share, in their form, and into syslog.
+/// Writes the scheduler daemon's messages to the log file that Pacemaker's daemons share, in their format, and to syslog.
 ///
 /// Where the log can't be written, lines are lost: scheduling continues.
 final class PacemakerLog {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("MMM dd HH:mm:ss.SSS", Locale.ENGLISH);
 
-    /// By their numbers in syslog.
+    /// The index is syslog's number for the severity.
     private static final List<String> SEVERITIES =
             List.of("emerg", "alert", "crit", "error", "warning", "notice");
 
@@ -42,7 +42,7 @@ final class PacemakerLog {
         this.host = host;
     }
 
-    /// The log that the environment names, as Pacemaker has started this process.
+    /// Returns the log that Pacemaker has configured in the `PCMK_log…` environment variables.
     static PacemakerLog ofEnvironment(
             Map<String, String> environment, String host, BiConsumer<Integer, String> syslog) {
         String facility = environment.getOrDefault("PCMK_logfacility", "daemon");

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Tells the administrator why a resource stays where it should have left, and the daemon's notices: as attributes
-/// of nodes, which `crm_mon -A` shows. Also takes false alarms out of fail counts.
+/// Publishes why resources are held, and the scheduler daemon's notices, as node attributes, which `crm_mon -A` shows. It also
+/// takes false alarms out of fail counts.
 ///
-/// Each change of an attribute makes the controller ask again, so only differences are written, and only when
-/// no transition would be aborted by it.
+/// Each change of an attribute causes a new scheduler request, so only differences are written, and only when that aborts no
+/// transition.
 record PublishedAttributes(NodeAttributes attributes) {
     private static final String PREFIX = "stays-";
 
@@ -27,13 +27,13 @@ record PublishedAttributes(NodeAttributes attributes) {
         }
     }
 
-    /// @param document as it is, with the attributes written before
+    /// @param document the current CIB, with the attributes that were written before
     void publish(Element document, DaemonDecision.AtRest rest, Optional<SchedulerNotice> notice) {
         correctFailCounts(rest.alarms());
         var published = published(document);
         var wanted = new TreeMap<Place, String>();
-        for (HeldResource stay : rest.stays())
-            wanted.put(new Place(stay.node().value(), PREFIX + stay.resource()), stay.describe());
+        for (HeldResource held : rest.stays())
+            wanted.put(new Place(held.node().value(), PREFIX + held.resource()), held.describe());
         notice.ifPresent(it ->
                 CibValues.coordinator(document)
                         .ifPresent(dc ->
@@ -48,13 +48,13 @@ record PublishedAttributes(NodeAttributes attributes) {
             if (!wanted.containsKey(place)) attributes.delete(place.node(), place.attribute());
     }
 
-    /// Pacemaker has counted a false alarm beside real failures, and can't be told to forget only one.
-    private void correctFailCounts(List<UnconfirmedFailureState> alarms) {
-        for (UnconfirmedFailureState alarm : alarms)
-            if (alarm instanceof UnconfirmedFailureState.Refuted refuted)
+    /// Overwrites fail counts that include a false alarm beside real failures, because Pacemaker can't clear only one of them.
+    private void correctFailCounts(List<UnconfirmedFailureState> failures) {
+        for (UnconfirmedFailureState failure : failures)
+            if (failure instanceof UnconfirmedFailureState.Refuted refuted)
                 refuted.failCounts()
                         .forEach((name, count) ->
-                                attributes.set(alarm.node().value(), name, count.toString()));
+                                attributes.set(failure.node().value(), name, count.toString()));
     }
 
     private static boolean isOurs(String name) {

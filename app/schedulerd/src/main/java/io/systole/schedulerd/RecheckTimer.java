@@ -11,14 +11,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/// Has the controller ask again where `cluster-recheck-interval=0` has turned off its own timer, and with it
+/// Triggers a new scheduler request when `cluster-recheck-interval=0` has turned off the controller's own timer, and with it
 /// `recheck-by`. Otherwise a failed migration would never be retried, and a drain would stop halfway.
 ///
-/// It changes a node attribute. That would abort a running transition, so it waits until the controller is idle.
+/// The trigger is a change of a node attribute. That would abort a running transition, so it waits until the controller is idle.
 final class RecheckTimer {
     private static final String ATTRIBUTE = "systole-recheck";
 
-    /// The controller may not have seen the option, as in a second property set. Its own timer comes first then.
+    /// Lets the controller's own timer fire first, in case it has not seen the option, as in a second property set.
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private static final Duration POLL = Duration.ofSeconds(2);

@@ -38,24 +38,24 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Finds an answer to each request: the scheduler's; where that can't read the document, fails or takes too long,
-/// that of Pacemaker's own scheduler; and where there is none at all, to do nothing for now.
+/// Computes the decision for each request of Pacemaker's controller. If Systole's scheduler can't read the CIB, fails or takes
+/// too long, Pacemaker's own scheduler decides. If that fails too, the result is an empty graph and a later retry.
 final class RequestHandler {
     /// How long to wait before the next attempt where there is no decision.
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private static final Duration MOMENT = Duration.ofSeconds(2);
 
-    /// Long chains of dependencies are followed link by link.
+    /// The scheduler recurses along chains of dependencies, so it needs a large stack.
     private static final int STACK = 64 * 1024 * 1024;
 
-    /// Under `continuity` a failure may pass by itself, and Pacemaker's own scheduler would interrupt VMs.
+    /// How many failures in a row are retried under `continuity`: they may be transient, and the fallback would interrupt VMs.
     private static final int PATIENT_FAILURES = 3;
 
-    /// Pacemaker's scheduler plans the same forever in some clusters: it must not be asked in a loop.
+    /// Limits the quick rechecks after a fallback, because in some clusters Pacemaker's scheduler repeats the same plan forever.
     private static final int STOCK_RECHECKS = 10;
 
-    /// The scheduler, as tests can replace it.
+    /// The call of the scheduler, which tests replace.
     interface Scheduling {
         LiveScheduler.Decision decide(
                 Cib cib, Instant now, Policy policy, int transition, String featureSet);
@@ -100,8 +100,8 @@ final class RequestHandler {
         this.log = log;
         this.scheduling = scheduling;
         this.stock = new StockScheduler(settings.simulator());
-        // Another number than any before, also of a daemon before this one: no cluster asks ten
-        // times a second for long.
+        // Start above the numbers of any earlier daemon: no cluster sends ten requests a second for
+        // long.
         this.transition = (int) (clock.millis() / 100 % 2_000_000_000);
     }
 
@@ -162,7 +162,7 @@ final class RequestHandler {
                 new SchedulerNotice(Kind.UNREADABLE, unparsed.why()));
     }
 
-    /// In place of a decision that can't be delivered: without any answer the controller would end.
+    /// Returns an empty decision in place of one that is too large to deliver: without any reply the controller would exit.
     DaemonDecision undeliverable(SchedulerRequest request) {
         String why = "the plan does not fit into the controller's buffer; raise PCMK_ipc_buffer";
         return nothing(
@@ -171,7 +171,7 @@ final class RequestHandler {
                 Optional.of(new SchedulerNotice(Kind.UNDECIDED, why)));
     }
 
-    /// The graph for the [WarmUp]. It does the work of a decision, but nothing is counted, logged or remembered.
+    /// Returns the graph for the [WarmUp]. It does the work of a decision, but nothing is counted, logged or remembered.
     String rehearse(SchedulerRequest request) {
         Instant now = clock.instant();
         Cib cib = understand(request.document());
@@ -218,24 +218,24 @@ final class RequestHandler {
                         .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds))));
     }
 
-    /// One stands for all, the same in each plan.
-    private static Optional<String> words(List<PlanViolation> breaches) {
-        return breaches.stream().map(PlanViolation::words).min(Comparator.naturalOrder());
+    /// Describes one of the violations, chosen so that it is the same in each plan.
+    private static Optional<String> words(List<PlanViolation> violations) {
+        return violations.stream().map(PlanViolation::words).min(Comparator.naturalOrder());
     }
 
-    /// Once, as long as it applies to each plan.
+    /// Logs a warning only once while successive plans have it.
     private void logPlanWarning(Optional<String> warning) {
         if (!warning.equals(planWarning)) warning.ifPresent(log::warning);
         planWarning = warning;
     }
 
-    private void logAccepted(Optional<String> breach) {
-        if (breach.isPresent() && !breach.equals(accepted))
+    private void logAccepted(Optional<String> violation) {
+        if (violation.isPresent() && !violation.equals(accepted))
             log.warning(
                     "The plan check lets a step pass because a recovery needs it: "
-                            + breach.get()
+                            + violation.get()
                             + ".");
-        accepted = breach;
+        accepted = violation;
     }
 
     private static InputSeries seriesOf(TransitionGraph graph, InputSeries ofConfiguration) {
@@ -248,8 +248,8 @@ final class RequestHandler {
     private DaemonDecision afterFailure(SchedulerRequest request, Instant now, Throwable failure) {
         failures++;
         String what = "Systole failed to decide (%s).".formatted(placeOf(failure));
-        boolean isPatient = failures <= PATIENT_FAILURES && asksForContinuity(request, now);
-        if (!isPatient) return instead(request, now, placeOf(failure));
+        boolean shouldRetry = failures <= PATIENT_FAILURES && asksForContinuity(request, now);
+        if (!shouldRetry) return instead(request, now, placeOf(failure));
         log.error(what + " No actions for now; retrying in 10 s.");
         return nothing(request.document(), now, Optional.empty());
     }
@@ -268,7 +268,7 @@ final class RequestHandler {
         }
     }
 
-    /// What Pacemaker's own scheduler would do.
+    /// Falls back to Pacemaker's own scheduler.
     private DaemonDecision instead(SchedulerRequest request, Instant now, String why) {
         Element document = request.document();
         return byStock(
@@ -283,7 +283,7 @@ final class RequestHandler {
         Element graph = answer.get().with("transition_id", Integer.toString(transition));
         boolean hasWork =
                 graph.everything().anyMatch(step -> step.is("rsc_op") || step.is("crm_event"));
-        // The notice is written when the cluster is at rest, which only another request shows.
+        // The notice is published once the cluster is idle, which only another request shows.
         stockPlans = hasWork ? stockPlans + 1 : 0;
         Optional<Instant> again =
                 hasWork && stockPlans <= STOCK_RECHECKS
@@ -303,7 +303,7 @@ final class RequestHandler {
                 again);
     }
 
-    /// Without evaluating rules, for a document that may be unreadable.
+    /// Returns how many inputs of the series to keep, without evaluating rules, because the CIB may be unreadable.
     private static int kept(InputSeries series, Element document) {
         if (document.children().isEmpty()) return 0;
         return (int)
@@ -340,7 +340,7 @@ final class RequestHandler {
                 Optional.of(again));
     }
 
-    /// Nothing is to be done before that time.
+    /// Returns a graph without actions that asks the controller for a new request by that time.
     private String emptyGraph(Instant until) {
         return ("<transition_graph cluster-delay=\"60s\" stonith-timeout=\"60s\" fencing-timeout=\"60s\""
                         + " failed-stop-offset=\"INFINITY\" failed-start-offset=\"INFINITY\" batch-limit=\"0\""

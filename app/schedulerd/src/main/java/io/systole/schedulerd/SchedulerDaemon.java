@@ -20,18 +20,19 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Serves the cluster's controller: takes its requests, answers them, saves and logs what was decided.
+/// The server of `pacemaker-schedulerd`: receives the requests of Pacemaker's controller, replies with transition graphs, and
+/// logs and saves each decision.
 ///
-/// libqb's thread only takes messages: a controller that can't deliver its next request restarts. Another thread
-/// decides. The answer goes out before anything touches the disk.
+/// libqb's thread only receives, because a controller that can't deliver its next request restarts. Another thread decides. The
+/// reply goes out before anything touches the disk.
 final class SchedulerDaemon {
-    /// What Pacemaker's own daemons ask for.
+    /// The buffer size that Pacemaker's own daemons ask for.
     private static final int BUFFER_SIZE = 128 * 1024;
 
-    /// After so many answers without a pause, the next request has to wait for the collector.
+    /// After this many replies without a pause, the next request has to wait for a garbage collection.
     private static final int MOST_UNCOLLECTED = 3;
 
-    /// Until it is saved, the last document can't be freed.
+    /// The wait before a second collection: the last CIB can't be freed until it is saved.
     private static final Duration UNTIL_SAVED = Duration.ofSeconds(10);
 
     private final PacemakerLog log;
@@ -157,7 +158,7 @@ final class SchedulerDaemon {
         uncollected++;
     }
 
-    /// By itself the serial collector frees old documents only when the heap has reached its limit, a quarter of the host's memory.
+    /// By itself the serial collector frees old CIBs only when the heap has reached its limit, a quarter of the host's memory.
     private void giveMemoryBack() throws InterruptedException {
         if (!requests.isEmpty() && uncollected < MOST_UNCOLLECTED) return;
         uncollected = 0;

@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
-/// Where the daemon finds and leaves things, and how long it takes for them.
+/// The service name, paths and timeouts of the scheduler daemon.
 ///
 /// @param service       the name by which the controller finds the daemon
-/// @param inputs        the directory of saved documents
-/// @param simulator     the program of Pacemaker that reports what its own scheduler would decide
+/// @param inputs        the directory of saved input CIBs
+/// @param simulator     the path of `crm_simulate`, which runs Pacemaker's own scheduler
 /// @param calculation   how long a decision may take before Pacemaker's own scheduler is asked instead
-/// @param stallLimit    how long the daemon may do nothing at all about a request before it ends itself
-/// @param warmUps       how often it decides about an example after its start
+/// @param stallLimit    how long the daemon may be stuck on a request before it exits
+/// @param warmUps       the number of [WarmUp] rounds after the start
 record SchedulerSettings(
         String service,
         Transport transport,
@@ -28,13 +28,13 @@ record SchedulerSettings(
 
     private static final int WARM_UPS = 30;
 
-    /// The same beside a cluster, under another name and with another directory for inputs.
+    /// Returns a copy with another service name and input directory, so that it can run beside a cluster.
     SchedulerSettings forTraining(String otherService, Path otherInputs) {
         return new SchedulerSettings(
                 otherService, transport, otherInputs, simulator, calculation, stallLimit, warmUps);
     }
 
-    /// As Pacemaker starts its scheduler.
+    /// Returns the settings for a daemon that Pacemaker has started with this environment.
     static SchedulerSettings ofEnvironment(Map<String, String> environment) {
         return new SchedulerSettings(
                 "pengine",

@@ -11,7 +11,8 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 
-/// Answers a few requests of its own: from this run the JVM learns what a daemon needs at its start.
+/// Starts a private scheduler daemon and sends it a few example requests. The run fills the JVM's AOT cache for a quick start,
+/// and is the self-test of `switch-scheduler try`.
 public final class SchedulerTraining {
     private static final int BUFFER_SIZE = 128 * 1024;
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Function;
 
-/// Decides about an example cluster, so that Java has compiled the scheduler before it is needed: the first real request to most
-/// hosts comes when the DC has just died. The answers go nowhere.
+/// Schedules an example cluster after the daemon's start and discards the results, so that the JIT has compiled the scheduler
+/// before it is needed: most hosts get their first real request when the DC has just died.
 final class WarmUp {
     /// Three events under two policies.
     static final int DIFFERENT_REQUESTS = 6;
@@ -32,7 +32,7 @@ final class WarmUp {
         return remaining == 0;
     }
 
-    /// Takes some milliseconds, so that a real request hardly waits for it.
+    /// Schedules one example. It takes some milliseconds, so a real request hardly waits for it.
     void round() {
         try {
             byte[] text = request(--remaining).getBytes(UTF_8);
@@ -65,7 +65,7 @@ final class WarmUp {
                         });
     }
 
-    /// Nearly every real cluster has one in its history: `dhcp` has come from kvm1.
+    /// Adds a finished migration of `dhcp` from kvm1, because nearly every real cluster has one in its history.
     private static String withPastMigration(String document) {
         String start = "operation_key=\"dhcp_start_0\" operation=\"start\"";
         String route = " migrate_source=\"kvm1\" migrate_target=\"kvm2\"";

@@ -6,10 +6,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Ends the process when a task that it watches takes too long.
+/// Ends the scheduler daemon when a task takes too long.
 ///
-/// A daemon that has died is started again within a second; one that hangs ends Pacemaker on its host. The case that no thread
-/// runs at all is for a watcher outside: it can tell, because this one wakes every ten seconds.
+/// Pacemaker restarts a dead daemon within a second, but a hanging one ends Pacemaker on its host. If no thread runs at all, the
+/// launcher script kills the process; it can detect that because this timer wakes every ten seconds.
 final class Watchdog {
     private final Duration limit;
     private final Runnable end;

@@ -1,5 +1,5 @@
-/// The program that Pacemaker starts as its scheduler daemon: the controller asks with the whole document, and is
-/// answered with the graph of what is to be done. There is always an answer, whatever fails.
+/// The program that Pacemaker starts as its scheduler daemon: the controller sends the whole CIB, and gets a transition graph
+/// back. There is always a reply, whatever fails.
 @NullMarked
 package io.systole.schedulerd;
 

@@ -11,9 +11,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 
-/// The certificate that `systoled` makes for itself, by the `keytool` of its Java runtime.
+/// Creates and loads the self-signed TLS certificate of `systoled`, with the `keytool` of its Java runtime.
 ///
-/// It is valid for ten years, and replaced at a start in the last of them: those who trust it should seldom have to look again.
+/// It is valid for ten years, so that clients seldom have to trust a new one. A start during the last year replaces it.
 public final class OwnCertificate {
     private static final int DAYS = 3650;
 
@@ -35,7 +35,7 @@ public final class OwnCertificate {
         return ServerCertificate.read(file);
     }
 
-    /// In a directory that only this user may enter, so that no other user can ever read the key.
+    /// Generates the key in a directory that only this user may enter, so that no other user can ever read it.
     private void make(String host) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory(file.getParent(), "new");
         Path made = directory.resolve("certificate.p12");

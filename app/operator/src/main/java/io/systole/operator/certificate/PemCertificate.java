@@ -13,7 +13,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.regex.Pattern;
 
-/// The administrator's certificate and key, as the usual PEM files.
+/// Reads the TLS certificate and key that the administrator has configured, from PEM files.
 public final class PemCertificate {
     private static final Pattern KEY =
             Pattern.compile(
@@ -21,7 +21,7 @@ public final class PemCertificate {
 
     private PemCertificate() {}
 
-    /// @param certificate with its chain, the server's first
+    /// @param certificate the file with the chain, the server's certificate first
     public static ServerCertificate read(Path certificate, Path key)
             throws GeneralSecurityException, IOException {
         Certificate[] chain = chain(certificate);

@@ -12,16 +12,16 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.HexFormat;
 
-/// A certificate and its key.
+/// The TLS certificate of `systoled` with its private key.
 ///
-/// @param store holds nothing else
+/// @param store a key store with only this entry
 public record ServerCertificate(KeyStore store) {
-    /// A store of keys needs one. What protects the key is that only the user hacluster may read the file.
+    /// A key store needs a password. It is no secret: the key is protected because only the user hacluster may read the file.
     public static final String PASSWORD = "systole";
 
     private static final String ALIAS = "systoled";
 
-    /// @param key of the certificate that comes first in the chain
+    /// @param key the key of the first certificate in the chain
     static ServerCertificate of(PrivateKey key, Certificate[] chain)
             throws GeneralSecurityException, IOException {
         var store = KeyStore.getInstance("PKCS12");
@@ -46,7 +46,7 @@ public record ServerCertificate(KeyStore store) {
         return certificate().getNotAfter().toInstant();
     }
 
-    /// SHA-256, as browsers and `openssl x509 -fingerprint -sha256` write it.
+    /// Returns the SHA-256 fingerprint, as browsers and `openssl x509 -fingerprint -sha256` write it.
     public String fingerprint() throws GeneralSecurityException {
         return fingerprint(certificate().getEncoded());
     }

@@ -1,4 +1,4 @@
-/// The certificate by which clients know `systoled`: one of its own, or the administrator's.
+/// The TLS certificate of `systoled`: a self-signed one, or the administrator's.
 @NullMarked
 package io.systole.operator.certificate;
 

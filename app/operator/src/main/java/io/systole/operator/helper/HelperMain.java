@@ -13,7 +13,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// `helper`, which does as root what `systoled`, libvirt's hook and the commands need.
+/// The entry point of the root helper, the program `helper`, which does as root what `systoled`, libvirt's hook and the commands
+/// need.
 ///
 /// | arguments | what it does |
 /// |---|---|

@@ -17,9 +17,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/// Answers one request on each connection, side by side, and ends when it is no longer used. systemd starts it again for the next one.
+/// The socket server of the root helper. It answers one request on each connection, concurrently, and exits when idle; systemd
+/// starts it again for the next request.
 final class HelperServer {
-    /// Longer than the pause between two checks.
+    /// The idle time before it exits: longer than the pause between two prechecks.
     private static final Duration IDLE = Duration.ofMinutes(2);
 
     /// A hung mount must not hold up the caller forever.

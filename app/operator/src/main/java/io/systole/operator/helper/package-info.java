@@ -1,4 +1,4 @@
-/// The program `helper`, which runs as root.
+/// The entry point and socket server of the root helper, which does for `systoled` what needs root.
 @NullMarked
 package io.systole.operator.helper;
 

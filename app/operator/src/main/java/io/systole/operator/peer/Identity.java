@@ -3,7 +3,7 @@ package io.systole.operator.peer;
 import io.systole.operator.certificate.ServerCertificate;
 import java.util.Optional;
 
-/// This daemon, for the others.
+/// The address and certificate by which the other hosts know this `systoled`.
 ///
-/// @param address with its port; empty if they can't reach it. Without a host before the colon, the host's name in the cluster
+/// @param address `HOST:PORT`, or `:PORT` for the host's node name; empty if the others can't reach it
 public record Identity(Optional<String> address, ServerCertificate certificate) {}

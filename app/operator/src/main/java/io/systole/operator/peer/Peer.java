@@ -3,12 +3,12 @@ package io.systole.operator.peer;
 import io.systole.http.Authenticator;
 import java.util.Optional;
 
-/// A daemon that other hosts can reach.
+/// The `systoled` of a host, as it has announced itself to the cluster.
 ///
-/// @param address     with its port
-/// @param fingerprint of its certificate
-/// @param secret      only of a daemon of an earlier version, which publishes one and accepts no [PeerProof]
+/// @param address     `HOST:PORT`
+/// @param fingerprint the fingerprint of its certificate
+/// @param secret      present only for a daemon of an earlier version, which publishes one and accepts no [PeerProof]
 public record Peer(String address, String fingerprint, Optional<String> secret) {
-    /// As this user a daemon signs in at another. No host has one of this name.
+    /// The user name with which one daemon signs in at another. No host has an account of this name.
     public static final String USER = Authenticator.DAEMON;
 }

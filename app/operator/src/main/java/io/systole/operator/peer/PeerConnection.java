@@ -17,14 +17,15 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/// Asks another daemon. It is known by its fingerprint, whatever signature its certificate has, and whatever name stands there.
+/// Sends an HTTPS request to the `systoled` of another host. Its certificate is trusted by fingerprint alone, whatever its issuer
+/// and host name.
 public final class PeerConnection {
     private static final int CONNECTING = (int) Duration.ofSeconds(3).toMillis();
     private static final int SILENCE = (int) Duration.ofSeconds(30).toMillis();
 
     private PeerConnection() {}
 
-    /// @param path of the API, with its query
+    /// @param path the API path, with its query string
     public static InputStream get(Identity self, Peer peer, String path) throws IOException {
         var url = URI.create("https://" + peer.address() + path).toURL();
         var connection = (HttpsURLConnection) url.openConnection();

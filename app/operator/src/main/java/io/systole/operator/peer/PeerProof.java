@@ -16,12 +16,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 
-/// The password with which a daemon signs in at another: `TIME.CERTIFICATE.SIGNATURE`. The signature covers the time and the
-/// fingerprint of the recipient, so the recipient can't use the proof elsewhere.
+/// Creates and verifies the signed password with which one `systoled` signs in at another: `TIME.CERTIFICATE.SIGNATURE`. The
+/// signature covers the time and the fingerprint of the recipient, so the recipient can't use the proof elsewhere.
 ///
 /// TLS client authentication would make browsers ask for a certificate, and an administrator's certificate may not allow it.
 public final class PeerProof {
-    /// In both directions, because the hosts' clocks may differ.
+    /// How far a proof's time may be in the past or future, because the hosts' clocks may differ.
     static final Duration VALIDITY = Duration.ofMinutes(5);
 
     private PeerProof() {}
@@ -40,7 +40,7 @@ public final class PeerProof {
                 base64.encodeToString(signature.sign()));
     }
 
-    /// Whether a daemon of this cluster has just made it for this one.
+    /// Returns whether a daemon of this cluster has recently made the proof for this daemon.
     ///
     /// @throws ToolException if the daemons of the cluster are not known
     public static boolean isValid(String proof, ServerCertificate own, Peers peers, Instant now)
@@ -66,7 +66,7 @@ public final class PeerProof {
         }
     }
 
-    /// The key also signs TLS handshakes, none of which begins like this.
+    /// Returns the text to sign. The key also signs TLS handshakes, none of which begins like this.
     private static byte[] statement(String recipient, long time) {
         return ("systoled signs in at " + recipient + " at " + time).getBytes(UTF_8);
     }

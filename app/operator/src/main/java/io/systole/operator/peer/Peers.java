@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The daemons of this cluster. Each publishes `ADDRESS FINGERPRINT` in a node attribute, which Pacemaker logs: it must hold no secret.
+/// Announces this `systoled` to the other hosts, and finds theirs. Each publishes `ADDRESS FINGERPRINT` in a node attribute,
+/// which Pacemaker logs, so it must hold no secret.
 public final class Peers {
     private static final String ATTRIBUTE = "systoled";
 
-    /// In place of the address of a daemon that only asks the others.
+    /// The address of a daemon that sends requests but can't be reached itself.
     private static final String UNREACHABLE = "-";
 
     private final PacemakerTools tools;
@@ -22,14 +23,14 @@ public final class Peers {
         this.tools = tools;
     }
 
-    /// Holds until Pacemaker ends on this host.
+    /// Publishes this daemon's identity, which lasts until Pacemaker stops on this host.
     public void announce(Identity self) throws ToolException, GeneralSecurityException {
         tools.setPrivateAttribute(
                 ATTRIBUTE,
                 self.address().orElse(UNREACHABLE) + " " + self.certificate().fingerprint());
     }
 
-    /// Those that can be reached, but that of this host.
+    /// Returns the reachable daemons of the other hosts.
     public Map<NodeName, Peer> others(NodeName thisHost) throws ToolException {
         var others = new TreeMap<NodeName, Peer>(Comparator.comparing(NodeName::value));
         tools.attribute(ATTRIBUTE)
@@ -42,14 +43,14 @@ public final class Peers {
         return others;
     }
 
-    /// Whether a host of the cluster has published this fingerprint.
+    /// Returns whether a host of the cluster has published this fingerprint.
     boolean knows(String fingerprint) throws ToolException {
         return tools.attribute(ATTRIBUTE).entrySet().stream()
                 .flatMap(it -> read(it.getKey(), it.getValue()).stream())
                 .anyMatch(peer -> peer.fingerprint().equals(fingerprint));
     }
 
-    /// Empty if another version has written something else.
+    /// Returns empty for an unknown format, which another version may have written.
     private static Optional<Peer> read(String host, String text) {
         String[] words = text.split(" ", -1);
         if (words.length != 2 && words.length != 3) return Optional.empty();

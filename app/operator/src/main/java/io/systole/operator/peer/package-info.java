@@ -1,4 +1,4 @@
-/// The daemons of the other hosts: how they find and trust each other without being configured.
+/// Lets the `systoled` daemons of a cluster find and authenticate each other without configuration.
 ///
 /// Each publishes its address and the fingerprint of its certificate in a private node attribute, and proves with the key of that
 /// certificate who it is.

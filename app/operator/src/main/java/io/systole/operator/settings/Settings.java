@@ -6,14 +6,16 @@ import java.nio.file.Path;
 import java.time.Period;
 import java.util.Optional;
 
-/// @param listen      where API and page are reached over TLS
-/// @param certificate the server's; without it `systoled` makes its own
+/// The settings of `systoled`, from `/etc/systole/systoled.toml`.
+///
+/// @param listen      the address at which the API and the web UI are served over TLS
+/// @param certificate the server's certificate; without it `systoled` makes its own
 /// @param keptHistory for how long the history is kept
 public record Settings(
         InetSocketAddress listen, Optional<PemFiles> certificate, Period keptHistory) {
     public static final Path FILE = Path.of("/etc/systole/systoled.toml");
 
-    /// The usual port of `systoled`.
+    /// The default port of `systoled`.
     public static final int PORT = 7410;
 
     static final Settings USUAL =

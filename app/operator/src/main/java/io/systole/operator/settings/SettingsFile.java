@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Reads the settings. Of TOML the file needs only comments and lines like `listen = "0.0.0.0:7410"`, so nothing else is understood.
+/// Parses the settings file of `systoled`. It supports only the TOML that the file needs: comments, and lines like
+/// `listen = "0.0.0.0:7410"`.
 public final class SettingsFile {
     public sealed interface Result {
         record Understood(Settings settings) implements Result {}
@@ -45,7 +46,7 @@ public final class SettingsFile {
         this.file = file;
     }
 
-    /// Without a file all is as usual.
+    /// A missing file gives the defaults.
     public static Result read(Path path) {
         var file = new SettingsFile(path);
         try {

@@ -1,4 +1,4 @@
-/// What an administrator may set, in `/etc/systole/systoled.toml`.
+/// The settings of `systoled`, which an administrator makes in `/etc/systole/systoled.toml`.
 @NullMarked
 package io.systole.operator.settings;
 

@@ -19,24 +19,24 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The users of this host, as Hawk and pcs know them.
+/// Authenticates API users against the accounts of this host, as Hawk and pcs do, and derives their role from the cluster's ACLs.
 public final class HostUsers implements Authenticator {
-    /// Where [PasswordCheck] is reached.
+    /// The socket of [PasswordCheck].
     private static final Path PASSWORD_CHECK = Path.of("/run/systole-check-password.sock");
 
     private final Supplier<Element> document;
     private final Consumer<String> log;
 
-    /// @param document the cluster's at present
+    /// @param document supplies the current CIB
     public HostUsers(Supplier<Element> document, Consumer<String> log) {
         this.document = document;
         this.log = log;
     }
 
-    /// One at a time: each check starts a program.
+    /// Synchronized, because each check starts a program.
     @Override
     public synchronized Optional<UserRole> withPassword(String user, String password) {
-        // It would be read as something else.
+        // Control characters would break the line-based request.
         boolean isReadable = (user + password).chars().noneMatch(Character::isISOControl);
         try {
             return isReadable && isRight(user, password) ? rights(user) : Optional.empty();
@@ -51,8 +51,8 @@ public final class HostUsers implements Authenticator {
     private static boolean isRight(String user, String password) throws IOException {
         try (var socket = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             socket.connect(UnixDomainSocketAddress.of(PASSWORD_CHECK));
-            ByteBuffer question = UTF_8.encode(user + "\n" + password + "\n");
-            while (question.hasRemaining()) socket.write(question);
+            ByteBuffer request = UTF_8.encode(user + "\n" + password + "\n");
+            while (request.hasRemaining()) socket.write(request);
             var answer = new String(Channels.newInputStream(socket).readAllBytes(), UTF_8);
             return answer.strip().equals(PasswordCheck.YES);
         }

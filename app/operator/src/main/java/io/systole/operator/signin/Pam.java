@@ -13,8 +13,8 @@ import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 
-/// Asks the host, as each login does, whether a password is right and its user may come in (PAM). So users of a directory, expired
-/// accounts and locks after too many attempts are respected.
+/// Verifies a password and its account through PAM, as a login does. So users of a directory service, expired accounts and locks
+/// after too many attempts are respected.
 ///
 /// @param service the name of its rules in `/etc/pam.d`
 record Pam(String service) {
@@ -76,7 +76,7 @@ record Pam(String service) {
         }
     }
 
-    /// Answers each question that is not shown on a screen with the password, and no other.
+    /// The PAM conversation: answers each prompt without echo with the password, and no other prompt.
     private record Conversation(MemorySegment password) {
         MemorySegment in(Arena arena) throws ReflectiveOperationException {
             MethodHandle answer =
@@ -86,11 +86,11 @@ record Pam(String service) {
 
         /// PAM frees what it gets here. Nothing may be thrown: that would end the JVM.
         @SuppressWarnings("unused") // PAM calls it
-        int answer(int count, MemorySegment questions, MemorySegment answers, MemorySegment data) {
+        int answer(int count, MemorySegment prompts, MemorySegment answers, MemorySegment data) {
             try {
                 var list = (MemorySegment) CALLOC.invokeExact((long) count, PAIR);
                 MemorySegment responses = list.reinterpret(count * PAIR);
-                MemorySegment messages = questions.reinterpret(count * ADDRESS.byteSize());
+                MemorySegment messages = prompts.reinterpret(count * ADDRESS.byteSize());
                 for (int i = 0; i < count; i++) {
                     MemorySegment message = messages.getAtIndex(ADDRESS, i).reinterpret(PAIR);
                     if (message.get(JAVA_INT, 0) == PROMPT_WITHOUT_ECHO)

@@ -7,11 +7,12 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 
-/// `check-password`, a program of its own: `systoled` runs as hacluster, which may check no password but its own.
+/// The program `check-password`, which verifies passwords for `systoled`. It is separate because `systoled` runs as hacluster,
+/// which may check no password but its own.
 ///
-/// systemd starts it as root for each connection to its socket, which only hacluster may open. It reads a user's name and password,
-/// a line each, and answers `yes` or `no`. Only members of the group haclient are checked, so it reveals nothing about others, such
-/// as root.
+/// systemd starts it as root for each connection to its socket, which only hacluster may open. It reads a user's name and
+/// password, a line each, and answers `yes` or `no`. Only members of the group haclient are checked, so it reveals nothing about
+/// others, such as root.
 public final class PasswordCheck {
     static final String YES = "yes";
 

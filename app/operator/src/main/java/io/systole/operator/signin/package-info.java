@@ -1,4 +1,5 @@
-/// Who may use the API: users of this host in the group haclient, as far as the cluster's own rules let them.
+/// Authenticates the users of the API: accounts of this host in the group haclient, with the rights that the cluster's ACLs give
+/// them.
 @NullMarked
 package io.systole.operator.signin;
 

@@ -21,28 +21,28 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Saves documents as `pe-input-N.bz2` and the like. The number after the newest one stands in `pe-input.last`.
+/// Saves the scheduler's input CIBs as `pe-input-N.bz2` and the like. `pe-input.last` holds the next number.
 ///
-/// The path is known before the document is saved, so that an answer need not wait for the disk.
+/// The path is reserved before the CIB is saved, so that the reply to the controller need not wait for the disk.
 public final class InputArchive {
-    /// Ten megabytes of memory less than with large ones, for files that are a little longer.
+    /// The bzip2 block size. It needs 10 MB less memory than large blocks, and the files are only a little longer.
     private static final int SMALL_BLOCKS = 1;
 
     private final Path directory;
 
-    /// The next ones, as far as they have been asked for.
+    /// The next file number of each series that has been used.
     private final Map<InputSeries, Integer> numbers = new EnumMap<>(InputSeries.class);
 
     public InputArchive(Path directory) {
         this.directory = directory;
     }
 
-    /// Where the next document of the series will be.
+    /// The file that is reserved for one CIB.
     ///
-    /// @param number by which the document is saved; empty if the administrator wants none saved
+    /// @param number the file's number; empty if the administrator has turned saving off
     public record Slot(InputSeries series, Path path, Optional<Integer> number, int limit) {}
 
-    /// Each call gives another one.
+    /// Reserves the next file of the series.
     public Slot next(InputSeries series, int limit) {
         if (limit == 0)
             return new Slot(series, directory.resolve(series.prefix()), Optional.empty(), 0);
@@ -53,17 +53,17 @@ public final class InputArchive {
         return new Slot(series, path, Optional.of(number), limit);
     }
 
-    /// How many documents of the series the cluster's options want to be kept: −1 for all of them.
+    /// Returns how many files of the series to keep, according to the cluster options; −1 for all.
     public static int limitOf(InputSeries series, Cib cib, Instant now) {
         var options = new HashMap<String, String>();
-        var circumstances = RuleContext.at(now, RuleContext.Changes.IGNORED);
-        NameValueTable.fillProperties(options, cib.configuration().properties(), circumstances);
+        var context = RuleContext.at(now, RuleContext.Changes.IGNORED);
+        NameValueTable.fillProperties(options, cib.configuration().properties(), context);
         return (int)
                 LenientParser.integer(options.getOrDefault(series.option(), ""))
                         .orElse(series.usualLimit());
     }
 
-    /// Saves the document with the time for which the decision was made.
+    /// Saves the CIB, with the time of the decision as its `execution-date`.
     public void save(Slot slot, Element document, Instant now) throws IOException {
         if (slot.number().isEmpty()) return;
         Path unfinished = directory.resolve("." + slot.path().getFileName() + ".new");

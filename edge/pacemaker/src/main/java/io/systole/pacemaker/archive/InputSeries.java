@@ -1,6 +1,6 @@
 package io.systole.pacemaker.archive;
 
-/// The kinds of saved documents. Each is numbered by itself, and begins again when its limit is reached.
+/// The series of saved scheduler inputs. Each has its own file numbers, which wrap around at its limit.
 public enum InputSeries {
     /// An ordinary decision.
     INPUT("pe-input", 4000),
@@ -21,7 +21,7 @@ public enum InputSeries {
         return prefix;
     }
 
-    /// The cluster option that limits how many are kept.
+    /// Returns the cluster option that limits the number of files.
     public String option() {
         return prefix + "-series-max";
     }

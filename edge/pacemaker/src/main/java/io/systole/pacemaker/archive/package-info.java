@@ -1,5 +1,5 @@
-/// The documents that decisions were made from, saved as Pacemaker's own scheduler saves them, so that `crm_simulate`,
-/// `crm history` and bug reports find them.
+/// Saves the scheduler's input CIBs as Pacemaker's own scheduler does, so that `crm_simulate`, `crm history` and bug reports find
+/// them.
 @NullMarked
 package io.systole.pacemaker.archive;
 

@@ -29,19 +29,20 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps this host's copies of the managed definitions current, and notes in the CIB whether they are. To be used by one thread.
+/// A task of `systoled` that fetches missing or outdated copies of managed VM definitions from other hosts, and records in the
+/// CIB whether this host's copies are current. Not thread-safe.
 public final class CopyRepairer {
-    /// Between two calls of [#update].
+    /// The pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofSeconds(1);
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    /// Between attempts to fetch a version that this host needs, and one that it can do without.
+    /// The retry intervals for a version that this host needs, and for one that it can do without.
     private static final Duration RETRY = Duration.ofSeconds(10);
 
     private static final Duration RARE_RETRY = Duration.ofMinutes(5);
 
-    /// So many are fetched at a time, so that a new host can start the first VMs soon.
+    /// Copies are fetched in batches, so that a new host can start the first VMs soon.
     private static final int BATCH = 50;
 
     private record Attempt(DefinitionVersion version, State state, String peers, Instant at) {}
@@ -76,12 +77,12 @@ public final class CopyRepairer {
         this.log = log;
     }
 
-    /// Those of the last look. To be used by any thread.
+    /// Returns the findings of the last scan. Any thread may call this.
     public List<PrecheckResult> findings() {
         return findings;
     }
 
-    /// To be called again and again while the document is up to date.
+    /// Call this periodically while the CIB is up to date.
     public void update() {
         Element document = cluster.document();
         if (!writer.isOnline(document)) return;
@@ -136,7 +137,7 @@ public final class CopyRepairer {
                         .toList();
         var reports = new LinkedHashMap<String, CopyReport>();
         ask("copies", Stream.empty(), managed).forEach(it -> reports.put(it.vm(), it));
-        // The writer of a newer copy is usually about to note it.
+        // Whoever wrote a newer copy is usually about to record it in the CIB.
         note(
                 reports.values().stream()
                         .filter(it -> it.state() != State.NEWER || lastReports.contains(it))
@@ -186,7 +187,7 @@ public final class CopyRepairer {
                         || !isWithin(isNeeded(report.state()) ? RETRY : RARE_RETRY, last.at));
     }
 
-    /// A report counts only for the version with which the copy was compared.
+    /// Records the reports in the CIB. A report counts only for the version with which the copy was compared.
     private void note(List<CopyReport> reports) throws IOException {
         if (reports.isEmpty()) return;
         writer.change(document -> {
@@ -204,7 +205,7 @@ public final class CopyRepairer {
         });
     }
 
-    /// An agent without its definition reports "not installed", which bans the VM from this host until a clean-up.
+    /// Cleans up the repaired VMs: an agent without its definition reports "not installed", which bans the VM from this host.
     private void finish(List<String> repaired) throws IOException {
         if (repaired.isEmpty()) return;
         repaired.forEach(attempts::remove);

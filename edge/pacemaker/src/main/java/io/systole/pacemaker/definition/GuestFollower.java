@@ -31,10 +31,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the definitions follow the guests of this host. A changed image is first noted in the CIB, which takes a moment and keeps the VM
-/// from starting on the old one. Then a managed definition is updated, and the note removed. To be used by any thread.
+/// A task of `systoled` that updates a VM's definition when its guest on this host switches to another disk image, as after a
+/// snapshot. Thread-safe.
+///
+/// The change is first noted in the CIB, which is quick and keeps the VM from starting on the old image. Then a managed
+/// definition is updated, and the note removed.
 public final class GuestFollower {
-    /// Between two calls of [#update].
+    /// The pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofSeconds(1);
 
     /// A shorter failure may be a restart of libvirt or of the root helper.
@@ -74,12 +77,12 @@ public final class GuestFollower {
         this.log = log;
     }
 
-    /// Those of the last look.
+    /// Returns the findings of the last poll.
     public List<PrecheckResult> findings() {
         return findings;
     }
 
-    /// To be called again and again while the document is up to date.
+    /// Call this periodically while the CIB is up to date.
     public synchronized void update() {
         Instant now = clock.instant();
         if (now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED))) return;
@@ -117,7 +120,7 @@ public final class GuestFollower {
             writer.change(it -> judged(it, reports, verdicts));
             tracker.remember(reports);
         } catch (IOException refused) {
-            // The files must follow all the more.
+            // Without the note it is even more urgent to update the files.
             errors.add("the CIB can't be changed: " + refused.getMessage());
         }
         verdicts.values().forEach(it -> found.addAll(it.findings()));
@@ -129,14 +132,15 @@ public final class GuestFollower {
                 errors.add(it.getKey() + ": " + failure.getMessage());
             }
         if (!errors.isEmpty()) throw new IOException(errors.getFirst());
-        // The other hosts' copies may become equal without a change of the document.
+        // The other hosts' copies may become equal without a change of the CIB.
         boolean isSettled =
                 verdicts.values().stream().allMatch(it -> it.notes().outdatedDisks().isEmpty());
         examined = isSettled ? document : null;
         lastAnswer = answer;
     }
 
-    /// Without asking the scheduler. The root helper ignores what is no VM.
+    /// Returns the resources on this host that may be libvirt VMs, without running the scheduler. The root helper ignores
+    /// non-VMs.
     private List<String> mayBeLibvirtVms(Element document) {
         Set<String> here = ActiveOnHost.on(document, host);
         return ResourceSettings.all(document)

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// [GuestReport]s in an answer of the root helper: a line `VM guest DIGEST BY-HAND IMAGE..`, followed by a line `VM change KIND KEY DEFINED USED` for each
-/// change.
+/// Formats and parses the [GuestReport]s in a reply of the root helper: a line `VM guest DIGEST BY-HAND IMAGE..`, followed by a
+/// line `VM change KIND KEY DEFINED USED` for each change.
 public final class GuestReportFormat {
     private GuestReportFormat() {}
 

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// What the tasks of `systoled` that keep definitions current have in common: requests to the root helper, and changes of the CIB. To be
-/// used by one thread at a time.
+/// Sends requests to the root helper and writes notes about VM definitions into the CIB, for [CopyRepairer] and [GuestFollower].
+/// Not thread-safe.
 final class NoteWriter {
     /// Other hosts write their notes at the same time.
     private static final int ATTEMPTS = 10;
@@ -57,7 +57,7 @@ final class NoteWriter {
                 .toList();
     }
 
-    /// The other hosts that are online, as one word.
+    /// Returns the other online hosts as one comma-separated word.
     String peers() {
         return others().stream()
                 .filter(it -> CibValues.isOnline(cluster.document(), it))
@@ -65,7 +65,7 @@ final class NoteWriter {
                 .collect(joining(",", "", ","));
     }
 
-    /// @param change returns the same document if nothing is to be changed
+    /// @param change returns its argument if nothing is to be changed
     void change(UnaryOperator<Element> change) throws IOException {
         for (int attempt = 1; ; attempt++) {
             Element document = cluster.document();

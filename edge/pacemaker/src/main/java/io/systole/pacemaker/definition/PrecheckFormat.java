@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// [PrecheckResult]s as text, `VM WORD DETAILS`: in the answers of the root helper, and in the report that a host publishes.
+/// Formats and parses [PrecheckResult]s as `VM WORD DETAILS`, for the root helper's replies and the report that a host publishes.
 public final class PrecheckFormat {
     private static final String NO_TARGET = "-";
 
@@ -19,13 +19,13 @@ public final class PrecheckFormat {
         return result.resource() + " " + finding(result);
     }
 
-    /// Empty if the line is none.
+    /// Returns empty if the line is not a result.
     public static Optional<PrecheckResult> parse(String line) {
         String[] words = (line + " ").split(" ", 2);
         return result(words[0], words[1]);
     }
 
-    /// Without the VM.
+    /// Formats a result without the VM's name.
     public static String finding(PrecheckResult result) {
         return switch (result) {
             case PrecheckResult.Defined(_, var checksum, var domain) ->
@@ -80,7 +80,7 @@ public final class PrecheckFormat {
         };
     }
 
-    /// A reason of a later version is still a check that has not run.
+    /// An unknown reason, from a later version of Systole, still means that the precheck has not run.
     private static PrecheckResult unchecked(
             String resource, String reason, String[] targetAndDetail) {
         return new PrecheckResult.Unchecked(

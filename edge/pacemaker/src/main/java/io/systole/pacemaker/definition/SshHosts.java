@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/// Runs `host.sh` in a shell on each host. The command line is constant, and names, paths and definitions are only data on the
-/// standard input: no shell interprets them, and no process list shows them.
+/// Accesses the definitions and hypervisors of the hosts by running `host.sh` there over ssh. The command line is constant;
+/// names, paths and definitions are only data on the standard input, so no shell interprets them and no process list shows them.
 public final class SshHosts implements DomainHosts {
     private static final int BASE_SECONDS = 60;
 
@@ -28,7 +28,7 @@ public final class SshHosts implements DomainHosts {
         this.shell = shell;
     }
 
-    /// @param here needs no ssh
+    /// @param here this host, which needs no ssh
     public static SshHosts from(Optional<NodeName> here) {
         return new SshHosts(host ->
                 here.equals(Optional.of(host))
@@ -67,7 +67,7 @@ public final class SshHosts implements DomainHosts {
         return List.copyOf(replies);
     }
 
-    /// One compound command, so that a shell runs nothing of an input that is cut off.
+    /// Returns the script and the calls as one compound command, so that a shell runs nothing of a truncated input.
     static String input(List<Call> calls) throws IOException {
         var text = new StringBuilder("{\n");
         try (InputStream script = SshHosts.class.getResourceAsStream("host.sh")) {
@@ -104,7 +104,7 @@ public final class SshHosts implements DomainHosts {
             Thread.startVirtualThread(() -> write(process.getOutputStream(), input));
             if (!process.waitFor(seconds, TimeUnit.SECONDS))
                 throw new IOException("no answer within %d s".formatted(seconds));
-            // Without a last line that is cut off.
+            // Drops a truncated last line.
             return output.join().substring(0, output.join().lastIndexOf('\n') + 1) + errors.join();
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();

@@ -10,12 +10,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The attribute with this host's facts. Each change ends the running transition, so only differences are written.
+/// Writes this host's [HostFact]s into its transient node attribute. Each change aborts the running transition, so only
+/// differences are written.
 final class FactAttribute {
     /// In bytes. Linux limits an argument to 128 KiB.
     private static final int MAX_LENGTH = 100_000;
 
-    /// Until a new value must show in the CIB.
+    /// How long a new value may take to appear in the CIB.
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final PacemakerTools tools;

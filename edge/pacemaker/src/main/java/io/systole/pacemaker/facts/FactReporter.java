@@ -31,10 +31,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Publishes the [HostFact]s of this host. One thread lists the domains, and another checks the files: a hung mount must not let the
-/// report of a running guest expire.
+/// A task of `systoled` that reports to the scheduler, as [HostFact]s, which VMs this host can't run and which stray guests it
+/// has. One thread lists the domains and another checks the files, so that a hung mount can't let the report of a running guest
+/// expire.
 public final class FactReporter {
-    /// Between two calls of [#update].
+    /// The pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofMillis(500);
 
     private final NodeName host;
@@ -81,8 +82,10 @@ public final class FactReporter {
         return checks.takeTurn(now.now());
     }
 
+    /// Takes the results of a precheck of the files, and publishes the facts.
+    ///
     /// @param before  the cluster when the check began
-    /// @param results the latest of each host
+    /// @param results the latest results of each host
     /// @return whether a second check must confirm something
     public synchronized boolean checked(
             Snapshot before,
@@ -95,7 +98,7 @@ public final class FactReporter {
         if (!defects.defects().isEmpty()) checks.alert(now.now());
         if (!former.equals(defects.names())) looks.alert(now.now());
         isChecked = true;
-        // Under Pacemaker's rules they would only end transitions.
+        // Under the policy `pacemaker`, publishing defects would only abort transitions.
         usesDefects = !defects.defects().isEmpty() && before.policy() == Policy.CONTINUITY;
         publish(now);
         return defects.awaitsConfirmation();
@@ -103,7 +106,7 @@ public final class FactReporter {
 
     // ---- Domains.
 
-    /// To be called again and again while the document is up to date.
+    /// Lists the domains if a poll is due. Call this periodically while the CIB is up to date.
     public void update() {
         Snapshot before = cluster.get();
         Optional<Map<Guest, GuestName>> names = namesIfDue(before);
@@ -184,7 +187,7 @@ public final class FactReporter {
         }
     }
 
-    /// A line for each new stray guest, and one for all new defects: a new host may lack a thousand definitions.
+    /// Logs a line for each new stray guest, but only one for all new defects: a new host may lack a thousand definitions.
     private void log(List<HostFact> facts) {
         if (facts.equals(logged)) return;
         var known = Set.copyOf(logged);

@@ -15,14 +15,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Asks the hypervisors of this host which domains exist.
+/// Lists the domains of libvirt and Xen on this host, with their states.
 ///
-/// @param root of the file system
+/// @param root the root of the file system
 record LocalDomains(Programs programs, Xl xl, Path root) {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final String SEPARATOR = "/";
 
-    /// Only the hypervisors of these guests are asked.
+    /// Returns the states by domain name. Only the hypervisors of these guests are queried.
     Map<String, State> list(Collection<Guest> guests) throws IOException {
         var domains = new HashMap<String, State>();
         if (guests.stream().anyMatch(Guest::isXen))
@@ -51,7 +51,7 @@ record LocalDomains(Programs programs, Xl xl, Path root) {
         try {
             answer = programs.run(LIMIT, List.of("virsh", "--readonly", "--connect", uri, lists));
         } catch (ToolException failure) {
-            // Such as a host that only gives its vote.
+            // For example on a host that only votes for the quorum.
             if (failure.reason() == ToolException.Reason.NOT_INSTALLED) return Map.of();
             throw new IOException("virsh does not answer", failure);
         }

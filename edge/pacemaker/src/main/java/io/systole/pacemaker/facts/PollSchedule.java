@@ -3,12 +3,13 @@ package io.systole.pacemaker.facts;
 import java.time.Duration;
 import java.time.Instant;
 
-/// When a look is due: at once on request, often for a while after an alert, otherwise every half minute.
+/// Decides when this host's domains or files are polled next: at once on request, often for a while after an alert, otherwise
+/// every 30 s.
 final class PollSchedule {
     private static final Duration AT_REST = Duration.ofSeconds(30);
     private static final Duration ALERT = Duration.ofSeconds(20);
 
-    /// On a slow host a pause is at least so many times as long as a look.
+    /// The pause is at least this many times as long as the last poll, to spare a slow host.
     private static final int RESTRAINT = 4;
 
     private final Duration whileAlert;
@@ -29,7 +30,7 @@ final class PollSchedule {
         alerted = now;
     }
 
-    /// A request that comes after this call gets a further look.
+    /// Returns whether a poll is due, and if so consumes the request. A later request causes another poll.
     boolean takeTurn(Instant now) {
         // The clock may have been set back.
         Duration since = Duration.between(looked, now).abs();

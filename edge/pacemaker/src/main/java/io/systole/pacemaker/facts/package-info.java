@@ -1,4 +1,4 @@
-/// Lists the domains of this host, and publishes what the scheduler must know of them and of the host's files.
+/// Lists the domains of this host, and publishes host facts for the scheduler: stray guests and missing files.
 @NullMarked
 package io.systole.pacemaker.facts;
 

@@ -1,10 +1,10 @@
 package io.systole.pacemaker.handover;
 
-/// How far the administrator lets a command go.
+/// How much the administrator allows a `systole scheduler` command to do.
 public enum Approval {
     /// `--plan`: nothing is changed.
     PLAN_ONLY,
-    /// Only if nothing is stopped, demoted, moved or fenced because of it.
+    /// Proceed only if nothing is stopped, demoted, moved or fenced as a result.
     IF_HARMLESS,
     /// `--yes`
     GIVEN

@@ -8,17 +8,17 @@ import io.systole.pacemaker.tools.ToolException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Prepares a cluster for the end of `continuity`. Pacemaker's logic interrupts resources for failed migrations that are long over; a
-/// refresh ends that.
+/// Prepares a cluster for leaving the policy `continuity`. Pacemaker's rules would interrupt resources because of failed
+/// migrations that are long over, so these resources are refreshed first.
 record ContinuityExit(
         PacemakerTools cluster,
         HandoverForecaster forecaster,
         HandoverWait waiting,
         Consumer<String> progress) {
-    /// In seconds: for the hosts to probe some resources again.
+    /// How many seconds the hosts get to probe the refreshed resources.
     private static final int PROBES = 20;
 
-    /// Empty if nothing is disturbed.
+    /// Returns a refusal, or empty if the change disturbs nothing.
     Optional<HandoverResult> prepare() throws ToolException {
         HandoverForecast first = afterContinuity();
         if (!first.needsConsent()) {
@@ -33,8 +33,8 @@ record ContinuityExit(
             progress.accept("Probing %s again.".formatted(difference.subject()));
             cluster.refresh(difference.subject());
         }
-        // Until its probes are back, a resource seems stopped, and all would start it.
-        boolean isAtRest =
+        // Until its probes return, a resource seems stopped, and any scheduler would start it.
+        boolean isIdle =
                 waiting.isTrueWithin(
                         PROBES,
                         () ->
@@ -42,7 +42,7 @@ record ContinuityExit(
                                         .forecast(new PlanSource.Running(), new PlanSource.Stock())
                                         .isSame());
         HandoverForecast forecast = afterContinuity();
-        if (isAtRest && !forecast.needsConsent()) return Optional.empty();
+        if (isIdle && !forecast.needsConsent()) return Optional.empty();
         return Optional.of(
                 new Refused(
                         forecast.needsConsent()

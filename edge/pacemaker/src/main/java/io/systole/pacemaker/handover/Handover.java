@@ -23,10 +23,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Hands the decisions of a host from Pacemaker's own scheduler to Systole, and back.
+/// Switches this host between Pacemaker's own scheduler and Systole, and changes the cluster's policy, for `systole scheduler`.
+/// It compares the plans before and after a change first.
 ///
-/// When the daemon of the DC is exchanged, its controller starts again and another host becomes DC. For these seconds the cluster is
-/// in maintenance mode. So the DC comes last on the way in: it happens only once then.
+/// When the daemon of the DC is exchanged, its controller restarts and another host becomes DC. For these seconds the cluster is
+/// in maintenance mode. So the DC is switched to Systole last, and this happens only once.
 public final class Handover {
     /// The node attribute by which each running Systole reports its version.
     public static final String ATTRIBUTE = "systole-scheduler";
@@ -41,7 +42,7 @@ public final class Handover {
     private static final String NOT_RUNNING =
             "Pacemaker does not run on this host, so no plans can be compared.";
 
-    /// In seconds. A running daemon repeats its attribute every minute.
+    /// How many seconds to wait for [#ATTRIBUTE]. A running daemon repeats it every minute.
     private static final int REPETITION = 70;
 
     private final PacemakerTools cluster;
@@ -50,18 +51,18 @@ public final class Handover {
     private final HandoverWait waiting;
     private final Consumer<String> progress;
 
-    /// @param second   how long to wait before looking again; nothing in tests
-    /// @param progress receives what is being done
+    /// @param pollInterval counts as one second of waiting; zero in tests
+    /// @param progress     receives progress messages
     public Handover(
             PacemakerTools cluster,
             SchedulerSwitch local,
             HandoverForecaster forecaster,
-            Duration second,
+            Duration pollInterval,
             Consumer<String> progress) {
         this.cluster = cluster;
         this.local = local;
         this.forecaster = forecaster;
-        this.waiting = new HandoverWait(second);
+        this.waiting = new HandoverWait(pollInterval);
         this.progress = progress;
     }
 
@@ -87,36 +88,36 @@ public final class Handover {
         return version.<RunningScheduler>map(Systole::new).orElseGet(Stock::new);
     }
 
-    /// On this host, Systole decides from now on. With consent also where it is not this host's turn.
-    public HandoverResult useSystole(Approval consent) throws ToolException {
+    /// Makes Systole the scheduler of this host. With [Approval#GIVEN] it does so even if this is the DC, which should come last.
+    public HandoverResult useSystole(Approval approval) throws ToolException {
         Program program = local.program();
         if (program == Program.NONE)
             throw new ToolException(
                     Reason.NOT_INSTALLED,
                     "Pacemaker is not installed on this host. If it is, in an unusual place, name its scheduler daemon in"
                             + " /etc/default/systole: PACEMAKER_SCHEDULERD=PATH");
-        Optional<SchedulerStatus> before = beginIfRunning(consent);
+        Optional<SchedulerStatus> before = beginIfRunning(approval);
         if (before.isEmpty()) {
-            if (consent == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
+            if (approval == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
             local.tryOut();
             local.useSystole();
             return new Done(NOT_RUNNING + " Systole will decide here from its next start on.");
         }
         String here = cluster.thisNode();
         Optional<HostScheduler> host = before.get().host(here);
-        if (consent != Approval.PLAN_ONLY
+        if (approval != Approval.PLAN_ONLY
                 && program == Program.SYSTOLE
                 && host.filter(HostScheduler::isSystole).isPresent())
             return new Done("Systole decides on %s already.".formatted(here));
         var objection =
                 review(
                         forecaster.forecast(STOCK, new PlanSource.Systole(before.get().policy())),
-                        consent);
+                        approval);
         if (objection.isPresent()) return objection.get();
         boolean isDc = host.filter(HostScheduler::isDc).isPresent();
         List<String> others =
                 before.get().stockHosts().stream().filter(name -> !name.equals(here)).toList();
-        if (isDc && !others.isEmpty() && consent != Approval.GIVEN)
+        if (isDc && !others.isEmpty() && approval != Approval.GIVEN)
             return new Refused(
                     "%s is the DC and comes last; Pacemaker's own scheduler still runs on %s."
                             .formatted(here, String.join(", ", others)),
@@ -141,13 +142,13 @@ public final class Handover {
                                 .formatted(now.policy(), next("systole", now.stockHosts(), here)));
     }
 
-    /// On this host, Pacemaker's own scheduler decides from now on.
+    /// Makes Pacemaker's own scheduler the scheduler of this host.
     ///
-    /// Under `continuity`, consent is to setting the policy back and to having resources probed again, but not to an interruption:
-    /// `--yes` is the everyday way out there.
-    public HandoverResult useStock(Approval consent) throws ToolException {
+    /// Under `continuity`, `--yes` allows resetting the policy and probing resources again, but not an outage, because it is the
+    /// usual way to leave that policy.
+    public HandoverResult useStock(Approval approval) throws ToolException {
         Program program = local.program();
-        Optional<SchedulerStatus> before = beginIfRunning(consent);
+        Optional<SchedulerStatus> before = beginIfRunning(approval);
         String here = before.isPresent() ? cluster.thisNode() : "";
         boolean isRunning =
                 before.flatMap(status -> status.host(here))
@@ -156,13 +157,13 @@ public final class Handover {
         if (program != Program.SYSTOLE && !isRunning)
             return new Done("Pacemaker's own scheduler is the one of this host already.");
         if (before.isEmpty()) {
-            if (consent == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
+            if (approval == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
             local.useStock();
             return new Done(
                     NOT_RUNNING + " Its own scheduler will decide here from its next start on.");
         }
         boolean isContinuity = before.get().policy() == Policy.CONTINUITY;
-        if (isContinuity && consent == Approval.IF_HARMLESS)
+        if (isContinuity && approval == Approval.IF_HARMLESS)
             return new Refused(
                     "The cluster's policy is continuity, which only Systole knows.",
                     """
@@ -172,12 +173,12 @@ public final class Handover {
                     `systole scheduler use stock --yes` does both for this host.\
                     """);
         var objection =
-                isContinuity && consent == Approval.GIVEN
+                isContinuity && approval == Approval.GIVEN
                         ? new ContinuityExit(cluster, forecaster, waiting, progress).prepare()
                         : review(
                                 forecaster.forecast(
                                         new PlanSource.Systole(before.get().policy()), STOCK),
-                                consent);
+                                approval);
         if (objection.isPresent()) return objection.get();
         if (isContinuity) {
             progress.accept("Setting the policy of the cluster back to pacemaker.");
@@ -191,9 +192,9 @@ public final class Handover {
                 now -> "." + next("stock", now.systoleHosts(), here));
     }
 
-    /// The installed version of Systole takes the place of the one that runs on this host.
-    public HandoverResult restart(Approval consent) throws ToolException {
-        SchedulerStatus before = begin(consent);
+    /// Replaces the Systole that runs on this host with the installed version.
+    public HandoverResult restart(Approval approval) throws ToolException {
+        SchedulerStatus before = begin(approval);
         String here = cluster.thisNode();
         if (local.program() != Program.SYSTOLE)
             return new Refused(
@@ -207,7 +208,7 @@ public final class Handover {
                         && !before.stockHosts().isEmpty();
         if (mayStockTakeOver && !forecast.needsConsent())
             forecast = forecaster.forecast(running, STOCK);
-        var objection = review(forecast, consent);
+        var objection = review(forecast, approval);
         if (objection.isPresent()) return objection.get();
         reportExchange(here);
         return local.restart()
@@ -215,7 +216,7 @@ public final class Handover {
                 .orElse(new Done("Systole was restarted on %s.".formatted(here)));
     }
 
-    /// Does what an interrupted exchange has left undone.
+    /// Completes an interrupted exchange.
     public HandoverResult finish() throws ToolException {
         if (status().exchange().isEmpty()) return new Done("No exchange is unfinished.");
         local.finish();
@@ -223,7 +224,7 @@ public final class Handover {
                 "The exchange is finished. `systole scheduler status` shows which scheduler each host has now.");
     }
 
-    /// What [#finish] would do.
+    /// Describes what [#finish] would do.
     public HandoverResult planFinish() throws ToolException {
         return new Done(
                 status().exchange().isEmpty()
@@ -231,13 +232,13 @@ public final class Handover {
                         : "The host would get its transient attributes back, and the maintenance mode of the exchange would end.");
     }
 
-    /// By which policy Systole decides, in the whole cluster. With consent also if a host is offline.
-    public HandoverResult usePolicy(Policy policy, Approval consent) throws ToolException {
-        SchedulerStatus before = begin(consent);
+    /// Sets the policy of the whole cluster. With [Approval#GIVEN] it does so even if a host is offline.
+    public HandoverResult usePolicy(Policy policy, Approval approval) throws ToolException {
+        SchedulerStatus before = begin(approval);
         boolean isSet = before.policy() == policy;
-        // Also where it is set already: a host with Pacemaker's own scheduler may have come since.
-        if (policy == Policy.CONTINUITY && consent != Approval.PLAN_ONLY) {
-            var refusal = hostWithoutSystole(before, consent == Approval.GIVEN || isSet);
+        // Even if it is set already: a host with the stock scheduler may have joined since.
+        if (policy == Policy.CONTINUITY && approval != Approval.PLAN_ONLY) {
+            var refusal = hostWithoutSystole(before, approval == Approval.GIVEN || isSet);
             if (refusal.isPresent()) return refusal.get();
         }
         if (isSet) return new Done("The policy is %s already.".formatted(policy));
@@ -246,7 +247,7 @@ public final class Handover {
                         forecaster.forecast(
                                 new PlanSource.Systole(before.policy()),
                                 new PlanSource.Systole(policy)),
-                        consent);
+                        approval);
         if (objection.isPresent()) return objection.get();
         cluster.setClusterOption(POLICY, policy.toString());
         return new Done("The policy is %s from now on.".formatted(policy));
@@ -269,11 +270,11 @@ public final class Handover {
         return Optional.empty();
     }
 
-    /// The answer, if the command ends here. Else what will happen is reported.
-    private Optional<HandoverResult> review(HandoverForecast forecast, Approval consent) {
-        if (consent == Approval.PLAN_ONLY)
+    /// Returns the result if the command must end here. Otherwise reports the forecast as progress.
+    private Optional<HandoverResult> review(HandoverForecast forecast, Approval approval) {
+        if (approval == Approval.PLAN_ONLY)
             return Optional.of(new Planned(forecast.text(), forecast.needsConsent()));
-        if (consent == Approval.IF_HARMLESS && forecast.needsConsent())
+        if (approval == Approval.IF_HARMLESS && forecast.needsConsent())
             return Optional.of(
                     new Refused(
                             forecast.text(), "End the cause first, or accept this with --yes."));
@@ -294,7 +295,7 @@ public final class Handover {
         progress.accept("Exchanging the scheduler daemon of %s.".formatted(here));
     }
 
-    /// The rest of the last line is read again: other hosts may have been exchanged meanwhile.
+    /// Completes the message from a fresh status, because other hosts may have been exchanged meanwhile.
     private Done done(String fact, Function<SchedulerStatus, String> rest) {
         try {
             return new Done(fact + rest.apply(status()));
@@ -313,19 +314,19 @@ public final class Handover {
                         .formatted(scheduler, String.join(", ", others));
     }
 
-    /// The status, once an interrupted exchange is finished.
-    private SchedulerStatus begin(Approval consent) throws ToolException {
+    /// Completes an interrupted exchange, if any, and returns the status.
+    private SchedulerStatus begin(Approval approval) throws ToolException {
         SchedulerStatus status = status();
         if (status.exchange().isEmpty()) return status;
         progress.accept(status.exchange().get().sentence() + " That comes first.");
-        if (consent != Approval.PLAN_ONLY) local.finish();
+        if (approval != Approval.PLAN_ONLY) local.finish();
         return status();
     }
 
-    /// Empty where Pacemaker does not run.
-    private Optional<SchedulerStatus> beginIfRunning(Approval consent) throws ToolException {
+    /// Like [#begin], but returns empty if Pacemaker does not run on this host.
+    private Optional<SchedulerStatus> beginIfRunning(Approval approval) throws ToolException {
         try {
-            return Optional.of(begin(consent));
+            return Optional.of(begin(approval));
         } catch (ToolException failure) {
             if (failure.reason() != Reason.NO_CLUSTER) throw failure;
             if (local.isPacemakerStopped()) return Optional.empty();

@@ -10,7 +10,7 @@ sealed interface HandoverForecast {
     record Compared(PlanSource before, PlanSource after, PlanComparison comparison)
             implements HandoverForecast {}
 
-    /// The one that is to decide has no plan for this cluster.
+    /// The new scheduler can't plan for this cluster.
     record NoPlan(PlanSource after, String problem) implements HandoverForecast {}
 
     default boolean needsConsent() {
@@ -20,7 +20,7 @@ sealed interface HandoverForecast {
         };
     }
 
-    /// Whether both are known to plan the same.
+    /// Returns whether both are known to make the same plan.
     default boolean isSame() {
         return this instanceof Compared it && it.comparison().differences().isEmpty();
     }

@@ -14,13 +14,13 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Plans the live document in two ways, for the same moment.
+/// Predicts the effect of changing the scheduler or the policy: plans the live CIB both ways, for the same time, and compares.
 public final class HandoverForecaster {
     private final PacemakerTools cluster;
     private final Function<Element, Optional<Element>> stock;
     private final InstantSource clock;
 
-    /// @param stock the graph of the installed Pacemaker for a document, if it has one
+    /// @param stock returns the transition graph of Pacemaker's own scheduler for a CIB, or empty if that fails
     public HandoverForecaster(
             PacemakerTools cluster,
             Function<Element, Optional<Element>> stock,
@@ -46,7 +46,8 @@ public final class HandoverForecaster {
         try {
             present = plan(before, document, now);
         } catch (ToolException noPlan) {
-            // The way out must stay open: all that the other does counts as a difference.
+            // Leaving a failing scheduler must stay possible: all actions of the new one count as
+            // differences.
             compared = new PlanSource.Failed(before);
             present = Plan.NOTHING;
         }
@@ -67,8 +68,8 @@ public final class HandoverForecaster {
                         .toList());
     }
 
-    private Plan plan(PlanSource planner, Element document, Instant now) throws ToolException {
-        return switch (planner) {
+    private Plan plan(PlanSource source, Element document, Instant now) throws ToolException {
+        return switch (source) {
             case PlanSource.Running _, PlanSource.Failed _ -> Plan.NOTHING;
             case PlanSource.Systole(var policy) -> systolePlan(document, now, policy);
             case PlanSource.Stock _ ->

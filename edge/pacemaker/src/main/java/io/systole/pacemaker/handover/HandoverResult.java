@@ -1,10 +1,10 @@
 package io.systole.pacemaker.handover;
 
-/// What came of a wish, in sentences for the administrator.
+/// The outcome of a command that changes the scheduler or the policy, with its message for the administrator.
 public sealed interface HandoverResult {
     record Done(String text) implements HandoverResult {}
 
-    /// Only what would happen was asked for.
+    /// The result of `--plan`: what would happen.
     record Planned(String text, boolean needsConsent) implements HandoverResult {}
 
     /// Nothing has been changed.

@@ -4,9 +4,9 @@ import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import java.time.Duration;
 
-/// Waits for the cluster.
+/// Polls the cluster during a scheduler exchange until a condition holds or the time is up.
 ///
-/// @param second how long to wait before looking again
+/// @param second the pause between two polls, which counts as one second
 record HandoverWait(Duration second) {
     @FunctionalInterface
     interface Condition {

@@ -1,8 +1,8 @@
 package io.systole.pacemaker.handover;
 
-/// A host and its scheduler daemon.
+/// A host and the scheduler daemon that it runs: one row of `systole scheduler status`.
 ///
-/// @param isDc whether this is the daemon that is asked for decisions
+/// @param isDc whether the host is the DC, whose scheduler decides
 public record HostScheduler(String host, RunningScheduler scheduler, boolean isDc) {
     public boolean isSystole() {
         return scheduler instanceof RunningScheduler.Systole;

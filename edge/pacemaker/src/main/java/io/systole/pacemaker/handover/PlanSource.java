@@ -2,16 +2,16 @@ package io.systole.pacemaker.handover;
 
 import io.systole.model.Policy;
 
-/// Who plans, before or after a change.
+/// The scheduler and policy that make one of the two plans in a [HandoverForecast].
 sealed interface PlanSource {
     record Stock() implements PlanSource {}
 
     record Systole(Policy policy) implements PlanSource {}
 
-    /// A daemon that can't be asked, such as the version before an upgrade. It is taken to have done all it wanted.
+    /// A daemon that can't be queried, such as the version before an upgrade. Its plan is assumed to be empty.
     record Running() implements PlanSource {}
 
-    /// One that has no plan for this cluster.
+    /// A scheduler that can't plan for this cluster.
     record Failed(PlanSource planner) implements PlanSource {}
 
     default String name() {

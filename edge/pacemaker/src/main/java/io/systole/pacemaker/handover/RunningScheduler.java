@@ -1,10 +1,10 @@
 package io.systole.pacemaker.handover;
 
-/// The scheduler daemon of a host.
+/// Which scheduler daemon runs on a host: Systole's or Pacemaker's.
 public sealed interface RunningScheduler {
     record Systole(String version) implements RunningScheduler {}
 
-    /// Pacemaker's own.
+    /// Pacemaker's own scheduler.
     record Stock() implements RunningScheduler {}
 
     /// The host is offline.

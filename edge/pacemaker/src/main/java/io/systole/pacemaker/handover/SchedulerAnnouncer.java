@@ -8,12 +8,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Tells the cluster that Systole is the scheduler of this host, as long as this process runs.
+/// Announces in a node attribute that Systole is the scheduler of this host, as long as this process runs.
 ///
-/// The attribute is private: it lives in the memory of Pacemaker's attribute daemons only, changes no document, and so causes no
-/// decision. It is gone when the host leaves the cluster, and also when the attribute daemon has died; so it is repeated.
+/// The attribute is private: only Pacemaker's attribute daemons hold it, so it does not change the CIB or cause a transition. It
+/// is lost when the host leaves the cluster or the attribute daemon dies, so it is set repeatedly.
 public final class SchedulerAnnouncer {
-    /// A daemon that can't serve has ended by then.
+    /// The delay of the first announcement. A daemon that can't serve has exited by then.
     private static final Duration START = Duration.ofMillis(300);
 
     private static final Duration REPETITION = Duration.ofMinutes(1);
@@ -38,8 +38,8 @@ public final class SchedulerAnnouncer {
     }
 
     public static void begin(PacemakerTools cluster, String version, Consumer<String> log) {
-        var announcement = new SchedulerAnnouncer(cluster, version, log);
-        announcement.in(START);
+        var announcer = new SchedulerAnnouncer(cluster, version, log);
+        announcer.in(START);
     }
 
     private void in(Duration delay) {

@@ -6,16 +6,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// The schedulers of all hosts.
+/// The scheduler of each host, the policy and any unfinished exchange, as `systole scheduler status` shows them.
 ///
-/// @param policy what the cluster option `scheduling-policy` says; only Systole reads it
+/// @param policy the cluster option `scheduling-policy`, which only Systole reads
 public record SchedulerStatus(
         List<HostScheduler> hosts, Policy policy, Optional<UnfinishedExchange> exchange) {
     public SchedulerStatus {
         hosts = List.copyOf(hosts);
     }
 
-    /// The host whose scheduler decides at present; none while the cluster elects one.
+    /// Returns the DC, or empty during an election.
     public Optional<HostScheduler> dc() {
         return hosts.stream().filter(HostScheduler::isDc).findFirst();
     }
@@ -24,17 +24,17 @@ public record SchedulerStatus(
         return hosts.stream().filter(host -> host.host().equals(name)).findFirst();
     }
 
-    /// Hosts that are online, and on which Pacemaker's own scheduler runs, in the order of their exchange: the DC last.
+    /// Returns the online hosts that run Pacemaker's own scheduler, in the order of their exchange: the DC last.
     public List<String> stockHosts() {
         return names(RunningScheduler.Stock.class);
     }
 
-    /// The same for Systole.
+    /// Returns the online hosts that run Systole, the DC last.
     List<String> systoleHosts() {
         return names(RunningScheduler.Systole.class);
     }
 
-    /// Hosts that are offline: which scheduler they will have is not known.
+    /// Returns the offline hosts, whose scheduler is unknown.
     public List<String> offlineHosts() {
         return names(RunningScheduler.Unknown.class);
     }

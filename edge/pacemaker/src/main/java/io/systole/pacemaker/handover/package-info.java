@@ -1,6 +1,6 @@
-/// Which scheduler decides on each host of a running cluster, and how that is changed without interrupting anything.
+/// Finds out which scheduler runs on each host of a cluster, and exchanges it without interrupting anything.
 ///
-/// Knows the cluster only by its tools. What is refused is refused with its reason, and nothing has been changed then.
+/// It reaches the cluster only through Pacemaker's tools. A refusal has a reason, and means that nothing was changed.
 @NullMarked
 package io.systole.pacemaker.handover;
 

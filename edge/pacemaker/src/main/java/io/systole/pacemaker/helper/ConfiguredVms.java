@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the root helper knows of the cluster. It reads that from the CIB itself, so its caller can't name other files or hosts.
+/// The cluster's VMs, hosts and storage resources, as the root helper sees them. The helper reads the CIB itself, so that its
+/// caller can't name other files or hosts.
 final class ConfiguredVms {
     final NodeName host;
     final List<NodeName> hosts;
@@ -36,7 +37,7 @@ final class ConfiguredVms {
         PrecheckPolicy.defined(cluster, host).forEach(it -> vms.put(it.resource(), it));
     }
 
-    /// Empty unless it is a VM whose definition has an absolute path.
+    /// Returns empty unless the resource is a VM whose definition has an absolute path.
     Optional<Guest> find(String resource) {
         return Optional.ofNullable(vms.get(resource)).filter(it -> file(it).startsWith("/"));
     }
@@ -57,7 +58,7 @@ final class ConfiguredVms {
                 .orElseThrow(() -> new IOException(name + " is not a node of this cluster"));
     }
 
-    /// Whether the cluster starts a storage resource on the VM's host first.
+    /// Returns whether the cluster starts a storage resource on the VM's host before the VM.
     boolean needs(String vm, String resource) {
         return !Collections.disjoint(
                 dependencies.localNeeds(vm), ResourceSettings.primitives(document, resource));

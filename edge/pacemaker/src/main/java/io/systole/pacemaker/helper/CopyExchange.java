@@ -25,14 +25,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Exchanges copies of definitions with the other hosts. It writes only what [DefinitionCopy#supersedes] what is there, so a version
-/// that its caller names can at most keep it from writing.
+/// Fetches copies of VM definitions from other hosts and pushes new versions to them, in the root helper. A copy is written only
+/// if it [DefinitionCopy#supersedes] the existing one, so a version that the caller names can at most prevent a write.
 record CopyExchange(
         ConfiguredVms cluster,
         LocalDefinitions definitions,
         DomainHosts hosts,
         StorageResources.OnHost storage) {
-    /// How long a new version waits for a host. One that is later fetches it by itself.
+    /// The timeout for pushing a new version to a host. A slower host fetches it later by itself.
     private static final Duration FOR_A_HOST = Duration.ofSeconds(4);
 
     private Optional<DefinitionCopy> local(Guest vm) throws IOException {

@@ -24,9 +24,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Compares the running guests with their definitions, and saves their state files. To be used by one thread at a time.
+/// Compares the running libvirt guests with their definitions, and saves their TPM state and UEFI variables. Runs in the root
+/// helper. Not thread-safe.
 final class GuestInspector {
-    /// A copy may have been deleted, or a change may have left the time of a file as it was.
+    /// Files that seem unchanged are saved again after this time: a copy may have been deleted, or a change may have kept the
+    /// mtime.
     private static final Duration SAVE_AGAIN = Duration.ofSeconds(30);
 
     private record Comparison(
@@ -55,7 +57,7 @@ final class GuestInspector {
         var copies = new HashMap<Guest, LocalDefinitions.Entry>();
         for (Guest vm : vms) {
             if (vm.isXen()) continue;
-            // The checks report a definition that is missing or unreadable.
+            // The prechecks report a definition that is missing or unreadable.
             Optional<LocalDefinitions.Entry> copy = readable(vm);
             Optional<Definition> definition = copy.flatMap(it -> it.check().definition());
             if (definition.isEmpty()) continue;
@@ -107,7 +109,7 @@ final class GuestInspector {
         Optional<Definition> persistent =
                 definitions
                         .read(own, Definition.Kind.LIBVIRT)
-                        // An older one is what the agent could not remove.
+                        // An older one is a remnant that the agent could not remove.
                         .filter(it -> it.copy().modified().isAfter(copy.copy().modified()))
                         .flatMap(it -> it.check().definition());
         // Where the guest differs from the file too, that is reported, or is an edit.

@@ -38,7 +38,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Answers the requests of `systoled`, each a line of words. The last line of an answer is `ok`, or the error. To be used by any thread.
+/// The root helper's request handler, which does for `systoled` what needs root. A request is one line of words; the last line of
+/// the reply is `ok`, or the error. Thread-safe.
 ///
 /// | request | what it does |
 /// |---|---|
@@ -66,16 +67,16 @@ public final class HelperService implements RootHelper {
     private final LibvirtGuests guests;
     private final GuestInspector inspector;
 
-    /// The verbs that are being answered. A hung mount must not collect threads.
+    /// The verbs in progress. Each runs only once at a time, so that threads don't pile up on a hung mount.
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
     private @Nullable ConfiguredVms configured;
     private String token = "";
     private Instant confirmed = Instant.EPOCH;
 
-    /// @param root   has the directories of the system, such as `run` and `sys`
-    /// @param script `migration-helper`
-    /// @param hosts  as this host reaches them
+    /// @param root   the directory that holds `run`, `sys` and the other system directories
+    /// @param script the path of `migration-helper`
+    /// @param hosts  given this host's name, returns its access to all hosts
     public HelperService(
             Programs programs, Path root, Path script, Function<NodeName, DomainHosts> hosts) {
         this.programs = programs;
@@ -119,7 +120,7 @@ public final class HelperService implements RootHelper {
         }
     }
 
-    /// On one line. Java names only the file in some of its exceptions.
+    /// Describes a failure in one line. Some of Java's exceptions have only the file name as their message.
     public static String cause(Exception failure) {
         String message = String.valueOf(failure.getMessage()).strip().replace("\n", "; ");
         return switch (failure) {

@@ -28,7 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Checks what this host has and lacks for the cluster's VMs. To be used for one request.
+/// Runs the migration prechecks of this host's files in the root helper: finds what the host has and lacks for the cluster's VMs.
+/// An instance serves one request.
 final class HostPrechecker {
     private final ConfiguredVms cluster;
     private final LocalDefinitions definitions;
@@ -37,7 +38,7 @@ final class HostPrechecker {
     private final LocalFiles files;
     private final StorageResources.OnHost storage;
 
-    /// The files in `/etc/xen/auto`, by their domains.
+    /// The files in `/etc/xen/auto`, by domain name.
     private final Map<String, Path> xenAutostarts = new HashMap<>();
 
     HostPrechecker(
@@ -50,7 +51,7 @@ final class HostPrechecker {
         this.storage = cluster.storage.on(files::locate);
     }
 
-    /// @param running those that run here
+    /// @param running the VMs that run on this host
     List<PrecheckResult> check(List<Guest> vms, Set<String> running, Programs programs)
             throws IOException {
         var results = new ArrayList<PrecheckResult>();

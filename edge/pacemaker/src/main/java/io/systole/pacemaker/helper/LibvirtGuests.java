@@ -22,12 +22,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// The domains that libvirt runs on this host. It is asked in one call, and only about those whose status file has changed. To be used by
-/// any thread.
+/// Reads the state and XML of the domains that libvirt runs on this host. One `virsh` call queries them all, but only those whose
+/// status file has changed. Thread-safe.
 final class LibvirtGuests {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    /// In case libvirt changes a domain without rewriting its file.
+    /// The lifetime of a cache entry, in case libvirt changes a domain without rewriting its status file.
     private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
     private static final Pattern DUMP =
@@ -43,7 +43,7 @@ final class LibvirtGuests {
             return IN_TRANSIT.matcher(state).matches();
         }
 
-        /// Why it stands still, unless that ends by itself.
+        /// Returns why the guest is paused, unless the pause ends by itself.
         Optional<String> pause() {
             if (state.startsWith("pmsuspended")) return Optional.of("it has suspended itself");
             if (state.equals("paused (user)")) return Optional.of("by a command");
@@ -68,7 +68,7 @@ final class LibvirtGuests {
         this.root = root;
     }
 
-    /// Those of the domains that run, by name.
+    /// Returns those of the named domains that run, by name.
     Map<String, RunningDomain> look(String uri, Collection<String> names) throws IOException {
         if (!uri.matches("(qemu|xen)(\\+unix)?:///(system)?")) return Map.of();
         var directory = LibvirtRunDirectory.of(root, uri);
@@ -106,12 +106,12 @@ final class LibvirtGuests {
         return running;
     }
 
-    /// The domain at the last look, even if it has ended since.
+    /// Returns the domain as it was last seen, even if it has ended since.
     Optional<RunningDomain> last(String name) {
         return Optional.ofNullable(seen.get(name)).map(Seen::domain);
     }
 
-    /// Notes the copy of its state in a running domain, where the hook finds it when the domain stops or migrates.
+    /// Writes the [StateCopy] into a running domain's metadata, where the hook finds it when the domain stops or migrates.
     void note(String uri, String name, StateCopy copy) throws IOException {
         Programs.Result answer =
                 virsh(

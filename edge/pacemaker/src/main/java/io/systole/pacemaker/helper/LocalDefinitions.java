@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// This host's copies of the definitions. A file is read again only when it has changed. To be used by any thread.
+/// Reads and caches this host's copies of VM definitions. A file is read again only when it has changed. Thread-safe.
 final class LocalDefinitions {
     /// In bytes. A parameter may name a disk image by mistake.
     private static final int MAX_LENGTH = 1 << 20;
@@ -26,7 +26,7 @@ final class LocalDefinitions {
 
     private final Map<String, Cached> cache = new ConcurrentHashMap<>();
 
-    /// Empty if the file is missing.
+    /// Returns empty if the file is missing.
     Optional<Entry> of(Guest vm) throws IOException {
         return read(
                 ConfiguredVms.file(vm), vm.isXen() ? Definition.Kind.XEN : Definition.Kind.LIBVIRT);
@@ -45,7 +45,8 @@ final class LocalDefinitions {
             return Optional.of(known.entry);
         if (stamp.get().size() > MAX_LENGTH)
             throw new IOException(file + " is too large for a definition");
-        // A writer replaces the list first, so this order finds the content in it.
+        // A writer replaces the version list first, so reading it last ensures that it lists the
+        // content.
         byte[] content = Files.readAllBytes(Path.of(file));
         String list = Files.exists(versions) ? new String(Files.readAllBytes(versions), UTF_8) : "";
         var copy =
@@ -59,7 +60,7 @@ final class LocalDefinitions {
         return Optional.of(entry);
     }
 
-    /// The name by which the agent knows the guest.
+    /// Returns the domain name by which the resource agent knows the guest.
     static String domain(Guest vm, Entry definition) {
         String named = vm.isXen() ? vm.parameters().getOrDefault("name", "") : "";
         return Stream.of(named, definition.check().domain(), vm.resource())

@@ -14,9 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The files, devices and bridges of this host at one moment. To be used for one request.
+/// Looks up the files, block devices and network bridges of this host for the root helper. It caches results, so an instance
+/// serves one request.
 final class LocalFiles implements HostFiles {
-    /// Where a device has its other names; `host.sh` has the same list.
+    /// The directories with aliases of block devices; `host.sh` has the same list.
     private static final List<String> DEVICE_NAMES =
             List.of("dev/mapper", "dev/drbd/by-res", "dev/disk/by-path");
 
@@ -26,7 +27,7 @@ final class LocalFiles implements HostFiles {
     private final Map<Path, String> mounts = new HashMap<>();
     private final Map<Path, List<String>> devices = new HashMap<>();
 
-    /// @param root has `proc`, `sys` and `dev`
+    /// @param root the directory that holds `proc`, `sys` and `dev`
     LocalFiles(Path root) {
         this.root = root;
     }

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
-/// Tries the connections of a VM's migrations, and steers a running one by the script `migration-helper`.
+/// Tests the connections over which a VM would migrate, and aborts a running migration or sets its final pause through the script
+/// `migration-helper`. Runs in the root helper.
 record MigrationAccess(Programs programs, Path script) {
     private static final Duration FOR_A_CONNECTION = Duration.ofSeconds(3);
     private static final Duration FOR_THE_SCRIPT = Duration.ofSeconds(50);
@@ -88,7 +89,7 @@ record MigrationAccess(Programs programs, Path script) {
         }
     }
 
-    /// As the agent builds it.
+    /// Returns the target's URI as the resource agent builds it.
     private static String uri(Guest vm, String target) {
         if (!parameter(vm, "remoteuri").isEmpty())
             return parameter(vm, "remoteuri").replace("%n", target);

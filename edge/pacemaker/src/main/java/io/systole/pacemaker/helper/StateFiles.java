@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Copies a guest's TPM state and UEFI variables between this host and their [StateCopy]. A file is replaced atomically and keeps the
-/// time of its content. The first copy stays as `NAME.first`, and the one before the last as `NAME.previous`.
+/// Copies a guest's TPM state and UEFI variables between this host and their [StateCopy] on shared storage. A file is replaced
+/// atomically and keeps its mtime. The first copy stays as `NAME.first`, and the one before the last as `NAME.previous`.
 ///
 /// @param domain gives the UUID and the files
 public record StateFiles(Definition domain, StateCopy copy) {
@@ -34,7 +34,7 @@ public record StateFiles(Definition domain, StateCopy copy) {
         return Path.of(copy.of(file, domain));
     }
 
-    /// For libvirt's hook: before a start, and after a stop.
+    /// Restores the files before a start and saves them after a stop, for libvirt's hook.
     public static void onEvent(String event, Definition domain) throws IOException {
         if (domain.stateCopy().isEmpty()) return;
         var files = new StateFiles(domain, domain.stateCopy().get());
@@ -42,7 +42,7 @@ public record StateFiles(Definition domain, StateCopy copy) {
         if (event.equals("release")) files.save(false);
     }
 
-    /// For `add` and `edit`: makes the first copy.
+    /// Makes the first copy, for `systole add` and `systole edit`.
     public static void begin(Definition definition, Programs programs) throws IOException {
         StateCopy copy =
                 definition
@@ -62,14 +62,14 @@ public record StateFiles(Definition domain, StateCopy copy) {
         guests.note(definition.hypervisor(), definition.name(), copy);
     }
 
-    /// @return what shows whether they have changed
+    /// @return the stamps of the local files, which show whether they have changed
     List<Optional<FileStamp>> stamps() throws IOException {
         var stamps = new ArrayList<Optional<FileStamp>>();
         for (HostUse file : files()) stamps.add(FileStamp.of(Path.of(file.source())));
         return stamps;
     }
 
-    /// @param isRunning the guest runs here. If not, it may have changed its state on another host since, and only newer files are saved
+    /// @param isRunning whether the guest runs here. If not, it may have run elsewhere since, so only newer files are saved
     void save(boolean isRunning) throws IOException {
         requireDirectory();
         for (HostUse file : files()) {
@@ -85,7 +85,8 @@ public record StateFiles(Definition domain, StateCopy copy) {
         }
     }
 
-    /// A newer file of this host is set aside: it may be what a crash has kept from being saved, but also a blank one.
+    /// Restores the saved files. A newer local file is kept as `NAME.unsaved`: it may hold state from before a crash, or be
+    /// blank.
     void restore(LocalFiles host) throws IOException {
         requireDirectory();
         for (HostUse file : files()) {

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/// A text in a file: its length, checksum, time, version and kind, and then the compressed text.
+/// One record of a journal file: length, checksum, time, CIB version and kind, followed by the compressed CIB or patch.
 ///
-/// @param version of the document after the change
-/// @param isWhole a whole document, with which compression restarts; else a patch for the one before
+/// @param version the CIB's version after the change
+/// @param isWhole true for a whole CIB, with which compression restarts; false for a patch to the previous one
 @SuppressWarnings("ArrayRecordComponent") // frames are never compared
 record Frame(Instant at, CibVersion version, boolean isWhole, byte[] compressed) {
-    /// Length and checksum, which count neither themselves nor each other.
+    /// The size of the length and checksum fields, which cover only the bytes after them.
     private static final int START = 4 + 4;
 
     private static final int FACTS = 8 + 3 * 8 + 1;
 
-    /// Those of a file, up to where its writing was cut off.
+    /// Returns the frames of a file, up to the first truncated or damaged one.
     static List<Frame> all(byte[] file) {
         var bytes = ByteBuffer.wrap(file);
         var frames = new ArrayList<Frame>();

@@ -19,17 +19,18 @@ import java.time.temporal.ChronoUnit;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Writes down each change of the document. To be used by one thread; [JournalReader] reads meanwhile.
+/// Appends each change of the CIB to files on disk, from which `systole history` is computed. Not thread-safe, but a
+/// [JournalReader] may read concurrently.
 ///
-/// A new file begins with each journal, with each day (UTC), and wherever a change was missed. So what others know of the time
-/// between two files can be put there later, and nothing is ever written behind a place where a power failure has cut a file off.
+/// A new file begins with each instance, with each day (UTC), and after a missed change. So entries from other hosts can later be
+/// inserted between two files, and nothing is appended to a file that a power failure has truncated.
 public final class Journal implements AutoCloseable {
-    /// Where `systoled` keeps that of this host.
+    /// Where `systoled` keeps the journal of this host.
     public static final Path DEFAULT_DIRECTORY = Path.of("/var/lib/systole/journal");
 
     public static final Period USUALLY_KEPT = Period.ofDays(90);
 
-    /// The documents contain passwords.
+    /// CIBs contain passwords.
     private static final Set<PosixFilePermission> PRIVATE =
             PosixFilePermissions.fromString("rw-------");
 
@@ -40,8 +41,8 @@ public final class Journal implements AutoCloseable {
     private CibVersion latest = new CibVersion(0, 0, 0);
     private @Nullable FileChannel file;
 
-    /// @param directory is made if need be
-    /// @param kept   after this time files are deleted
+    /// @param directory is created if necessary
+    /// @param kept   the age at which files are deleted
     public Journal(Path directory, Period kept) throws IOException {
         Files.createDirectories(directory);
         this.files = new JournalFiles(directory);
@@ -56,10 +57,10 @@ public final class Journal implements AutoCloseable {
     public void write(Instant at, CibUpdate update) throws IOException {
         FileChannel open = file;
         boolean fits = update.patch().filter(it -> it.source().equals(latest)).isPresent();
-        boolean goesOn =
+        boolean continuesFile =
                 open != null && at.isBefore(tomorrow) && (fits || update.version().follows(latest));
-        if (open == null || !goesOn) open = begin(at);
-        boolean isWhole = !goesOn || !fits;
+        if (open == null || !continuesFile) open = begin(at);
+        boolean isWhole = !continuesFile || !fits;
         Element written = isWhole ? update.document() : update.patch().orElseThrow().diff();
         byte[] compressed = packing.pack(CibWriter.write(written), isWhole);
         ByteBuffer bytes = new Frame(at, update.version(), isWhole, compressed).bytes();
@@ -68,7 +69,7 @@ public final class Journal implements AutoCloseable {
             latest = update.version();
         } catch (IOException full) {
             endFile();
-            if (!goesOn) Files.deleteIfExists(files.file(at));
+            if (!continuesFile) Files.deleteIfExists(files.file(at));
             throw full;
         }
     }
@@ -87,7 +88,7 @@ public final class Journal implements AutoCloseable {
         return opened;
     }
 
-    /// The next update begins a new file, whatever it seems to follow.
+    /// Closes the file. The next update begins a new one, even if its version follows without a gap.
     public void endFile() throws IOException {
         FileChannel open = file;
         file = null;

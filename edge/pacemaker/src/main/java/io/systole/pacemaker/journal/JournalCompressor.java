@@ -7,13 +7,13 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/// Compresses texts one by one, each with the help of those before it: patches are much alike.
+/// Compresses and decompresses the frames of a journal as one deflate stream, because successive patches are much alike.
 final class JournalCompressor implements AutoCloseable {
     private final Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION, true);
     private final Inflater inflater = new Inflater(true);
     private final byte[] buffer = new byte[16 * 1024];
 
-    /// @param isFirst forgets the texts before
+    /// @param isFirst whether to restart the stream
     byte[] pack(String text, boolean isFirst) {
         if (isFirst) deflater.reset();
         deflater.setInput(text.getBytes(UTF_8));
@@ -26,7 +26,7 @@ final class JournalCompressor implements AutoCloseable {
         return compressed.toByteArray();
     }
 
-    /// In the order in which they were compressed.
+    /// Frames must be decompressed in the order in which they were compressed.
     String unpack(byte[] compressed, boolean isFirst) throws DataFormatException {
         if (isFirst) inflater.reset();
         inflater.setInput(compressed);

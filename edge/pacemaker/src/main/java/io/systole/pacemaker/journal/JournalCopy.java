@@ -7,11 +7,12 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A journal that somebody else reads for us: the daemon of this host, or that of another.
+/// Reads past CIBs from a journal excerpt that a `systoled` supplies, of this host or another.
 public record JournalCopy(Source source) implements PastCibs {
+    /// Fetches the excerpt.
     @FunctionalInterface
     public interface Source {
-        /// What [JournalReader#copy] writes.
+        /// Returns the bytes that [JournalReader#copy] writes for this period.
         byte[] copy(Instant from, Instant until) throws IOException;
     }
 

@@ -10,7 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The files of a journal, each named after its first moment: `2026-01-05T12-00-00.000Z.journal`.
+/// Names, lists and expires the files of a journal. Each is named after its start time: `2026-01-05T12-00-00.000Z.journal`.
 record JournalFiles(Path directory) {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss.SSS'Z.journal'")
@@ -20,7 +20,7 @@ record JournalFiles(Path directory) {
         return directory.resolve(NAME.format(begin));
     }
 
-    /// In their order. Other files are passed over.
+    /// Returns the journal's files by start time. Other files are ignored.
     TreeMap<Instant, Path> all() throws IOException {
         var found = new TreeMap<Instant, Path>();
         try (Stream<Path> files = Files.list(directory)) {
@@ -35,7 +35,7 @@ record JournalFiles(Path directory) {
         return found;
     }
 
-    /// Those with something of this time.
+    /// Returns the files that overlap this period.
     TreeMap<Instant, Path> between(Instant from, Instant until) throws IOException {
         TreeMap<Instant, Path> all = all();
         Instant first = all.floorKey(from);

@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A time in which something happened that a journal does not show, usually because its host was off.
+/// A period in which the CIB changed but the journal has no entries, usually because its host was off. `systoled` fills it from
+/// the journals of other hosts.
 ///
-/// @param before the last version that is known, from the moment `from`
-/// @param after  the next version that is known, from the moment `until`
+/// @param before the last known CIB version, at `from`
+/// @param after  the next known CIB version, at `until`
 public record JournalGap(Instant from, CibVersion before, Instant until, CibVersion after) {
-    /// How much the clocks of two hosts may differ. So near to the ends of a gap only versions show what belongs in it.
+    /// The tolerated clock skew between hosts. This close to the ends of a gap, only its version shows whether an entry belongs
+    /// in it.
     private static final Duration DIFFERENCE = Duration.ofMinutes(1);
 
     static Optional<JournalGap> between(Frame before, Frame after) {
@@ -28,7 +30,7 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
                         new JournalGap(before.at(), before.version(), after.at(), after.version()));
     }
 
-    /// From when on another host is to be asked.
+    /// Returns the start of the period to request from another host.
     public Instant earliest() {
         return from.minus(DIFFERENCE);
     }
@@ -51,9 +53,9 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
         return moment.isBefore(until) ? moment : until.minusMillis(1);
     }
 
-    /// Adds what another host knows of this time to the journal.
+    /// Adds another host's entries for this period to the journal.
     ///
-    /// @param other what [JournalReader#copy] has written there for the time from `earliest` to `latest`
+    /// @param other the output of [JournalReader#copy] on that host, from [#earliest] to [#latest]
     public void fill(Path directory, Period kept, InputStream other) throws IOException {
 
         try (var journal = new Journal(directory, kept)) {
@@ -62,8 +64,9 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
         }
     }
 
-    /// What another host can add. A change may raise the version by more than one, and then only its patch shows that nothing
-    /// else is missing: at an end of the gap it comes along, with the document that it applies to.
+    /// Returns the entries of another host that belong in the gap. A change may raise the version by more than one, and then only
+    /// its patch shows that nothing is missing. So at either end of the gap such a patch is included, with the CIB that it
+    /// applies to.
     public List<JournalEntry> knownTo(PastCibs other) throws IOException {
         var all = new ArrayList<JournalEntry>();
         other.between(earliest(), latest(), all::add);

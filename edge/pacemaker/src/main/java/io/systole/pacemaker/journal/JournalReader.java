@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.DataFormatException;
 
-/// Reads what a [Journal] has written, also while it writes.
+/// Reads past CIBs from the files of a [Journal], even while it is being written.
 public final class JournalReader implements PastCibs {
     private final JournalFiles files;
 
@@ -30,7 +30,7 @@ public final class JournalReader implements PastCibs {
         files = new JournalFiles(directory);
     }
 
-    /// The document as it was at a moment; empty if the journal begins later.
+    /// Returns the CIB as it was at a moment, or empty if the journal begins later.
     @Override
     public Optional<JournalEntry> at(Instant moment) throws IOException {
         for (Path file : files.all().headMap(moment, true).descendingMap().values()) {
@@ -41,7 +41,7 @@ public final class JournalReader implements PastCibs {
         return Optional.empty();
     }
 
-    /// Shows the document as it was at `from`, and then after each change up to `until`.
+    /// Passes the reader the CIB as it was at `from`, and then after each change up to `until`.
     @Override
     public void between(Instant from, Instant until, Consumer<JournalEntry> reader)
             throws IOException {
@@ -55,7 +55,7 @@ public final class JournalReader implements PastCibs {
                     });
     }
 
-    /// The times in which something happened that this journal does not show, the oldest first.
+    /// Returns the periods whose changes this journal has missed, the oldest first.
     public List<JournalGap> gaps() throws IOException {
         var gaps = new ArrayList<JournalGap>();
         Optional<Frame> before = Optional.empty();
@@ -68,7 +68,7 @@ public final class JournalReader implements PastCibs {
         return gaps;
     }
 
-    /// What other hosts may know: the gaps, and the time from a moment to the beginning of this journal.
+    /// Returns the periods to request from other hosts: the gaps, and the time between `from` and the start of this journal.
     public List<JournalGap> unknownSince(Instant from) throws IOException {
         var unknown = new ArrayList<>(gaps());
         for (Path file : files.all().values()) {
@@ -83,7 +83,7 @@ public final class JournalReader implements PastCibs {
         return unknown;
     }
 
-    /// [JournalCopy] reads it.
+    /// Writes the frames for a period, in the form that [JournalCopy] reads.
     @Override
     public void copy(Instant from, Instant until, Disclosure disclosure, OutputStream to)
             throws IOException {
@@ -95,11 +95,11 @@ public final class JournalReader implements PastCibs {
             for (Frame frame : Frame.all(Files.readAllBytes(file))) to.write(frame.bytes().array());
     }
 
-    /// Whole documents only: a patch does not show which of its values are secret.
+    /// Writes only whole CIBs, because a patch does not show which of its values are secret.
     private void copyMasked(Instant from, Instant until, OutputStream to) throws IOException {
         var entries = new ArrayList<JournalEntry>();
         between(from, until, entries::add);
-        try (var packing = new JournalCompressor()) {
+        try (var compressor = new JournalCompressor()) {
             for (JournalEntry entry : entries) {
                 String text = CibWriter.write(CibMasking.of(entry.update().document(), entry.at()));
                 to.write(
@@ -107,7 +107,7 @@ public final class JournalReader implements PastCibs {
                                         entry.at(),
                                         entry.update().version(),
                                         true,
-                                        packing.pack(text, true))
+                                        compressor.pack(text, true))
                                 .bytes()
                                 .array());
             }
@@ -134,10 +134,11 @@ public final class JournalReader implements PastCibs {
 
     static void read(List<Frame> frames, String file, Consumer<JournalEntry> reader)
             throws IOException {
-        try (var packing = new JournalCompressor()) {
+        try (var compressor = new JournalCompressor()) {
             Optional<Element> document = Optional.empty();
             for (Frame frame : frames) {
-                Element written = parsed(packing.unpack(frame.compressed(), frame.isWhole()), file);
+                Element written =
+                        parsed(compressor.unpack(frame.compressed(), frame.isWhole()), file);
                 Optional<CibUpdate> update =
                         frame.isWhole()
                                 ? Optional.of(new CibUpdate(written, Optional.empty()))
@@ -150,7 +151,7 @@ public final class JournalReader implements PastCibs {
         }
     }
 
-    /// Empty if it does not fit: then nothing is known until the next whole document.
+    /// Returns empty if the patch does not apply. The state is then unknown until the next whole CIB.
     private static Optional<CibUpdate> patched(Element document, Element diff) {
         return Patch.read(diff)
                 .flatMap(patch ->

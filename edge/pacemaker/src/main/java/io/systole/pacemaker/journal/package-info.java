@@ -1,6 +1,6 @@
-/// The history of a cluster on this host's disk: each change of its document, and from it the document of any moment.
+/// The journal on this host's disk: it records each change of the CIB, and reconstructs the CIB of any past moment.
 ///
-/// Knows nothing of connections: what is written down is handed in, with its time.
+/// It has no connection to the cluster: the caller passes in each change with its time.
 @NullMarked
 package io.systole.pacemaker.journal;
 

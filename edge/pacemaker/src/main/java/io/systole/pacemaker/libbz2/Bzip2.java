@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 
-/// Packs and unpacks by libbz2, which is at full speed from the first byte on; on a computer without it, in Java.
+/// Creates bzip2 streams. They use the native libbz2, which needs no JIT warm-up, or a Java implementation where it is missing.
 ///
 /// A stream must be used and closed by the thread that has opened it.
 public final class Bzip2 {

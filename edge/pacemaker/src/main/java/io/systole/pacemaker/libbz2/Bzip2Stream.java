@@ -17,9 +17,9 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Optional;
 
-/// libbz2's `bz_stream`, which either packs or unpacks. For one thread.
+/// Wraps libbz2's native `bz_stream`, which either compresses or decompresses. Only the creating thread may use it.
 final class Bzip2Stream implements AutoCloseable {
-    /// How many bytes a step takes and gives at most.
+    /// The most bytes that one step reads or writes.
     static final int PIECE = 64 * 1024;
 
     private static final Optional<SymbolLookup> LIBRARY = load();
@@ -48,7 +48,7 @@ final class Bzip2Stream implements AutoCloseable {
         static final MethodHandle UNPACK = find("BZ2_bzDecompress", 0);
         static final MethodHandle END_UNPACKING = find("BZ2_bzDecompressEnd", 0);
 
-        /// Each takes the stream, and then some numbers.
+        /// Looks up a function whose arguments are the stream and `numbers` ints.
         private static MethodHandle find(String name, int numbers) {
             var rest = Collections.nCopies(numbers, JAVA_INT).toArray(MemoryLayout[]::new);
             return Linker.nativeLinker()
@@ -108,17 +108,17 @@ final class Bzip2Stream implements AutoCloseable {
         step(it -> (int) Functions.PACK.invokeExact(it, RUN), from, to);
     }
 
-    /// @return whether all has been given
+    /// @return whether the end of the stream is reached
     boolean finishPacking(ByteBuffer to) throws IOException {
         return step(it -> (int) Functions.PACK.invokeExact(it, FINISH), ByteBuffer.allocate(0), to);
     }
 
-    /// @return whether all has been given
+    /// @return whether the end of the stream is reached
     boolean unpack(ByteBuffer from, ByteBuffer to) throws IOException {
         return step(it -> (int) Functions.UNPACK.invokeExact(it), from, to);
     }
 
-    /// The library sees only copies, so that the collector need not wait for it.
+    /// The library works on off-heap copies, so that the garbage collector need not wait for it.
     @SuppressWarnings("ByteBufferBackingArray") // each wraps a whole array
     private boolean step(Call work, ByteBuffer from, ByteBuffer to) throws IOException {
         int offered = Math.min(from.remaining(), PIECE);

@@ -1,4 +1,4 @@
-/// bzip2 by the library that Pacemaker itself uses, for long messages and saved inputs.
+/// Compresses long messages and saved inputs with libbz2, the library that Pacemaker itself uses.
 @NullMarked
 package io.systole.pacemaker.libbz2;
 

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
 
-/// Waits for file descriptors and calls the functions that libqb has named for them. One thread runs it; only
-/// [#stop] and [#wake] may be called by others.
+/// The `poll` loop of an [IpcServer]: waits for file descriptors and calls the callbacks that libqb has registered for them. One
+/// thread runs it; other threads may call only [#stop] and [#wake].
 final class EventLoop {
     private static final MethodHandle POLL =
             Native.libc("poll", Native.returningInt(ADDRESS, JAVA_LONG, JAVA_INT));
@@ -56,12 +56,12 @@ final class EventLoop {
 
     /// Runs until it is stopped.
     ///
-    /// @param leftOver is called after each wake-up and says how many milliseconds it can wait for the next one at most, or -1
-    void run(IntSupplier leftOver) {
-        while (!stopping) turn(leftOver.getAsInt());
+    /// @param nextTimeout is called after each wake-up, and returns the longest wait for the next one in milliseconds, or -1
+    void run(IntSupplier nextTimeout) {
+        while (!stopping) turn(nextTimeout.getAsInt());
     }
 
-    /// Ends the loop as soon as the function that it has called returns.
+    /// Ends the loop as soon as the current callback returns.
     void stop() {
         stopping = true;
         wake();
@@ -76,7 +76,7 @@ final class EventLoop {
     }
 
     private void turn(int milliseconds) {
-        // A copy: what is called below adds and removes.
+        // A copy, because the callbacks add and remove watches.
         var watched = List.copyOf(watches.entrySet());
         try (Arena arena = Arena.ofConfined()) {
             var entries = arena.allocate((long) POLL_ENTRY * (watched.size() + 1), 4);

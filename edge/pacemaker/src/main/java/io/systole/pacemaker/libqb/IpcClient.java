@@ -11,7 +11,7 @@ import java.lang.invoke.MethodHandle;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A connection to a service of another process of this host. To be used by one thread at a time.
+/// A libqb client connection to a service of this host, such as a Pacemaker daemon. Not thread-safe.
 public final class IpcClient implements AutoCloseable {
     private static final MethodHandle CONNECT =
             Native.libqb("qb_ipcc_connect", Native.returningPointer(ADDRESS, JAVA_LONG));
@@ -69,17 +69,17 @@ public final class IpcClient implements AutoCloseable {
         }
     }
 
-    /// The answer to a message; empty if none has come when the time is up.
-    public Optional<byte[]> response(Duration patience) {
-        return receive(RECEIVE, patience);
+    /// Returns the response to a message, or empty after the timeout.
+    public Optional<byte[]> response(Duration timeout) {
+        return receive(RECEIVE, timeout);
     }
 
-    /// A message that was not asked for; empty if none has come when the time is up.
-    public Optional<byte[]> event(Duration patience) {
-        return receive(RECEIVE_EVENT, patience);
+    /// Returns the next event, a message outside of request and response, or empty after the timeout.
+    public Optional<byte[]> event(Duration timeout) {
+        return receive(RECEIVE_EVENT, timeout);
     }
 
-    private Optional<byte[]> receive(MethodHandle function, Duration patience) {
+    private Optional<byte[]> receive(MethodHandle function, Duration timeout) {
         try {
             long length =
                     (long)
@@ -87,7 +87,7 @@ public final class IpcClient implements AutoCloseable {
                                     connection,
                                     buffer,
                                     buffer.byteSize(),
-                                    (int) patience.toMillis());
+                                    (int) timeout.toMillis());
             if (length == TRY_AGAIN || length == TIMED_OUT) return Optional.empty();
             if (length < 0)
                 throw new IpcException(

@@ -10,7 +10,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/// A client of an [IpcServer]. To be used by the server's thread only.
+/// The server's end of a libqb connection to one client. Only the thread of its [IpcServer] may use it.
 public final class IpcConnection {
     private static final MethodHandle SEND_EVENT =
             Native.libqb("qb_ipcs_event_send", Native.returningLong(ADDRESS, ADDRESS, JAVA_LONG));
@@ -30,7 +30,7 @@ public final class IpcConnection {
         this.connection = connection;
     }
 
-    /// How long a message can be at most.
+    /// Returns the maximum size of a message, in bytes.
     public int bufferSize() {
         try {
             return (int) BUFFER_SIZE.invokeExact(connection);
@@ -39,7 +39,7 @@ public final class IpcConnection {
         }
     }
 
-    /// Sends a message that the client has not been waiting for, as soon as there is room for it.
+    /// Sends an event as soon as the client's buffer has room for it.
     public void sendEvent(byte[] message) {
         leftOver.add(message);
         flush();
@@ -50,7 +50,7 @@ public final class IpcConnection {
         send(SEND_RESPONSE, message);
     }
 
-    /// Whether all events have been sent. To a client that has gone there is nothing more to send.
+    /// Sends the queued events, and returns whether none is left. Those for a disconnected client are dropped.
     boolean flush() {
         while (!leftOver.isEmpty()) {
             if (send(SEND_EVENT, leftOver.element()) == TRY_AGAIN) return false;

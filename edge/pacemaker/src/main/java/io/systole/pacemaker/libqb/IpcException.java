@@ -1,6 +1,6 @@
 package io.systole.pacemaker.libqb;
 
-/// A service or a connection could not be opened. The message says what to do.
+/// Thrown when a libqb service or connection can't be opened, or a connection fails.
 public final class IpcException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

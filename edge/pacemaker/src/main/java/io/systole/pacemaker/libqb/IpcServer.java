@@ -17,9 +17,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/// A service that other processes of this host connect to by its name.
+/// A libqb server, to which other processes of this host connect by its service name. The scheduler daemon serves Pacemaker's
+/// controller with it.
 ///
-/// One thread runs it and everything that its listener does; only [#stop] and [#sendEvents] may be called by others.
+/// One thread runs the server and its listener; other threads may call only [#stop] and [#sendEvents].
 public final class IpcServer {
     /// How messages travel, with libqb's own numbers.
     public enum Transport {
@@ -33,7 +34,7 @@ public final class IpcServer {
         }
     }
 
-    /// What is called for each message. An exception ends the server: [#run] throws it.
+    /// Receives each message. An exception stops the server, and [#run] throws it.
     public interface Listener {
         void received(IpcConnection connection, byte[] message);
     }
@@ -118,7 +119,7 @@ public final class IpcServer {
         loop.stop();
     }
 
-    /// Has the server's thread send them, unless the client has gone by then.
+    /// Queues events for the server's thread to send, unless the client has disconnected by then.
     public void sendEvents(IpcConnection to, List<byte[]> messages) {
         handedOver.add(() -> {
             if (connections.containsValue(to)) messages.forEach(to::sendEvent);
@@ -133,7 +134,7 @@ public final class IpcServer {
         return allSent ? -1 : RETRY_MILLISECONDS;
     }
 
-    // ---- What libqb calls. Nothing may be thrown from here.
+    // ---- Callbacks of libqb. They must not throw.
 
     private MemorySegment serviceHandlers() {
         FunctionDescriptor simple = Native.returningInt(ADDRESS);

@@ -14,15 +14,15 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
-/// Finds C functions of libqb and of the C library, and hands Java methods to C.
+/// Binds C functions of libqb and libc to method handles, and Java methods to C function pointers.
 final class Native {
-    /// The name that all of libqb 2 has.
+    /// The soname of all releases of libqb 2.
     private static final String LIBQB = "libqb.so.100";
 
     private static final Linker LINKER = Linker.nativeLinker();
     private static final SymbolLookup C_LIBRARY = LINKER.defaultLookup();
 
-    /// Looked for when it is first needed, so that its absence is an ordinary error.
+    /// Loads libqb on first use, so that its absence is an ordinary error.
     private static final class Qb {
         private static final SymbolLookup FUNCTIONS = load();
 
@@ -46,12 +46,12 @@ final class Native {
         return LINKER.downcallHandle(C_LIBRARY.findOrThrow(name), signature, options);
     }
 
-    /// Calls a function by its address, which is the first argument.
+    /// Returns a handle that calls a function by its address, which is the first argument.
     static MethodHandle byAddress(FunctionDescriptor signature) {
         return LINKER.downcallHandle(signature);
     }
 
-    /// A pointer to a method of the target. The method must not throw: that would end the JVM.
+    /// Returns a C function pointer to a method of the target. The method must not throw: that would end the JVM.
     static MemorySegment pointerTo(
             MethodHandles.Lookup lookup,
             Object target,
@@ -82,7 +82,7 @@ final class Native {
         return FunctionDescriptor.ofVoid(parameters);
     }
 
-    /// What a call of a native function throws can only be a bug in Systole.
+    /// Wraps an exception from a native call, which can only be a bug in Systole.
     static IllegalStateException unexpected(Throwable thrown) {
         return new IllegalStateException("a native call failed", thrown);
     }

@@ -7,7 +7,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
 
-/// The system's log, through the C library: Java can't reach its datagram socket.
+/// Writes to syslog through the C library, because Java can't reach its datagram socket.
 public final class Syslog {
     private static final MethodHandle OPEN =
             Native.libc("openlog", Native.returningNothing(ADDRESS, JAVA_INT, JAVA_INT));
@@ -18,7 +18,7 @@ public final class Syslog {
                     Linker.Option.firstVariadicArg(2));
     private static final int WITH_PROCESS_ID = 1;
 
-    /// One for a process: the C library keeps the name.
+    /// Create only one per process: the C library keeps the program name.
     public Syslog(String program) {
         try {
             OPEN.invokeExact(Arena.global().allocateFrom(program), WITH_PROCESS_ID, 0);

@@ -1,6 +1,6 @@
-/// Messages between processes of one host, by libqb, the library that Pacemaker's daemons talk through.
+/// Sends messages between the processes of a host through libqb, the IPC library of Pacemaker's daemons.
 ///
-/// The only package that calls native code. Knows bytes and connections; knows nothing of what the messages mean.
+/// It calls native code, and deals only in bytes and connections. The package `wire` interprets the messages.
 @NullMarked
 package io.systole.pacemaker.libqb;
 

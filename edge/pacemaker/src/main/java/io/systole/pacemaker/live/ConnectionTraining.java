@@ -12,8 +12,8 @@ import io.systole.pacemaker.wire.MessageWriter;
 import java.time.Duration;
 import java.util.List;
 
-/// Uses what a [LiveCluster] needs, but without a cluster, so that it gets into Java's cache for a quick start: another program,
-/// libqb and libbz2.
+/// Exercises the code that a [LiveCluster] needs (child processes, libqb and libbz2) without a cluster. The command line's
+/// training run calls it, so that this code gets into the JVM's AOT cache.
 public final class ConnectionTraining {
     private static final int BUFFER_SIZE = 128 * 1024;
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/// The failing tasks of this host's `systoled`. They are logged once, and published in a private attribute:
-/// `TASK PROBLEM => ADVICE|…`. Any thread may report; one thread publishes.
+/// Tracks which tasks of this host's `systoled` are failing. Each failure is logged once, and published in a private node
+/// attribute as `TASK PROBLEM => ADVICE|…`. Any thread may report; one thread publishes.
 public final class FailingTasks {
     private static final String ATTRIBUTE = "systole-failures";
     private static final Pattern ENTRY = Pattern.compile("(\\S+) (.+) => (.*)");
@@ -30,7 +30,7 @@ public final class FailingTasks {
         this.log = log;
     }
 
-    /// Each result has a state of its own, even if the name is the same.
+    /// Returns a new status for a task to report to. Each has its own state, even if the name is the same.
     ///
     /// @param name     one word
     /// @param recovery logged when the task succeeds after a failure; empty if the task logs that itself
@@ -69,9 +69,9 @@ public final class FailingTasks {
         isWithdrawn = text.isEmpty();
     }
 
-    /// Those of the hosts, or why nothing is known of them.
+    /// Returns the failures that the hosts report, or one failure that says why they are unknown.
     ///
-    /// @param connectionProblem why the document may be an old one
+    /// @param connectionProblem why the CIB may be out of date
     static List<TaskFailure> of(
             PacemakerTools tools, Element document, Optional<String> connectionProblem) {
         String advice = "Check `systemctl status pacemaker` on the host that answers.";
@@ -90,7 +90,7 @@ public final class FailingTasks {
         }
     }
 
-    /// Of all hosts that are online.
+    /// Returns the failures of all online hosts.
     private static List<TaskFailure> reported(PacemakerTools tools, Element document)
             throws ToolException {
         Map<String, String> texts = tools.attribute(ATTRIBUTE);

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The newest document, for threads that need one to come.
+/// Holds the newest CIB of a [LiveCluster], and lets threads wait for one that meets a condition.
 final class LatestCib {
     private @Nullable Element document;
 
@@ -22,11 +22,11 @@ final class LatestCib {
         return Optional.ofNullable(document);
     }
 
-    /// Waits for a document; empty if there is none such when the time is up.
-    synchronized Optional<Element> await(Predicate<Element> which, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
+    /// Waits for a matching CIB. Returns empty after the timeout.
+    synchronized Optional<Element> await(Predicate<Element> condition, Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
         while (true) {
-            if (document != null && which.test(document)) return Optional.of(document);
+            if (document != null && condition.test(document)) return Optional.of(document);
             long left = end - System.nanoTime();
             if (left <= 0) return Optional.empty();
             try {
@@ -38,8 +38,8 @@ final class LatestCib {
         }
     }
 
-    /// @param usual   how long a CIB manager that is not there is waited for
-    /// @param longest the same for one that is there, but slow
+    /// @param usual   the timeout if the CIB manager is absent
+    /// @param longest the timeout if it is present, but slow
     void awaitFirst(CibWatch watch, Duration usual, Duration longest) throws ToolException {
         for (long round = 0; round < longest.dividedBy(usual); round++) {
             if (await(_ -> true, usual).isPresent()) return;

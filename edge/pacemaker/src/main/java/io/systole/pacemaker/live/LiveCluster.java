@@ -46,18 +46,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// The cluster that this host belongs to. To be used by any thread.
+/// The [Cluster] for the real Pacemaker cluster of this host. It reads a live copy of the CIB, and makes changes through
+/// Pacemaker's command-line tools. Thread-safe.
 public final class LiveCluster implements Cluster, AutoCloseable {
     private static final Duration FIRST_DOCUMENT = Duration.ofSeconds(10);
 
     private static final Duration SLOW_HOST = Duration.ofMinutes(2);
 
-    /// How long a change may take to be seen here.
+    /// How long a change may take to reach this host's copy of the CIB.
     private static final Duration ARRIVAL = Duration.ofSeconds(5);
 
     private static final Duration MOMENT = Duration.ofMillis(200);
 
-    /// How often a change is tried while the status changes all the time.
+    /// How often a change is tried while status updates keep outdating it.
     private static final int ATTEMPTS = 20;
 
     private final LatestCib latest = new LatestCib();
@@ -68,7 +69,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     private final ReportedPrechecks checks = new ReportedPrechecks(tools, InstantSource.system());
 
-    /// Listeners may take their time, and change the cluster: what watches it does not wait for them.
+    /// Calls the listeners. They may be slow or change the cluster, so the watch's thread does not wait for them.
     private final ExecutorService telling =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
 
@@ -88,7 +89,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         return connect(_ -> {});
     }
 
-    /// @param recorder gets each update in turn. It must return soon, as it holds up all the others
+    /// @param recorder gets each update in order. It must return quickly, because it blocks later updates
     /// @throws ToolException if no cluster answers on this host
     public static LiveCluster connect(Consumer<CibUpdate> recorder) throws ToolException {
         var cluster = new LiveCluster(recorder);
@@ -113,7 +114,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         telling.execute(() -> listeners.forEach(listener -> listener.accept(update.document())));
     }
 
-    /// Why the document may be an old one; empty if there is no problem.
+    /// Returns why the CIB may be out of date, or empty if there is no problem.
     public Optional<String> problem() {
         return watch.problem();
     }
@@ -143,7 +144,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         return change(basis, changed, Optional.of(user));
     }
 
-    /// Returns when the change can be seen in the document.
+    /// Returns once the change is visible in [#document].
     private ClusterReply change(Element basis, Element changed, Optional<String> user) {
         guard.run();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -179,7 +180,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         return new ClusterReply.Refused("the cluster is too busy, try again");
     }
 
-    /// The document without its status, which is not ours to write.
+    /// Returns the CIB without its status, which only Pacemaker may write.
     private static Element configurationOnly(Element document, Element configured) {
         return document.withChildren(configured.children("configuration").toList());
     }
@@ -234,7 +235,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     @Override
     public boolean confirmState() {
         reports.clear();
-        // Each of the two waits for programs.
+        // In parallel, because both the reports and the version wait for programs.
         Thread.startVirtualThread(this::reports);
         try {
             CibVersion present = tools.version();
@@ -249,7 +250,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         }
     }
 
-    /// By a DC with Pacemaker's own scheduler. A new connection plans accordingly.
+    /// Returns whether the DC runs Pacemaker's own scheduler, which ignores the policy. A new connection plans accordingly.
     private boolean isPolicyIgnored() {
         return CibValues.option(document(), "scheduling-policy")
                         .filter(it -> !it.equals("pacemaker"))
@@ -350,7 +351,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         } catch (ToolException problem) {
             return new ClusterReply.Refused(problem.getMessage());
         } finally {
-            // The fence history has an attempt that has failed, too.
+            // Even after a failure, because the fence history lists failed attempts too.
             reports.clear();
         }
     }

@@ -1,4 +1,4 @@
-/// A running cluster behind the port [io.systole.control.Cluster]: seen through `watch`, changed through `tools`.
+/// Implements [io.systole.control.Cluster] for a real cluster: reads it through `watch`, and changes it through `tools`.
 @NullMarked
 package io.systole.pacemaker.live;
 

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The names of this host's libvirt domains. Often only root may read a domain's XML; then the name comes from this host's
-/// [PrecheckReport]. To be used by any thread.
+/// Maps VM resources to the names of their libvirt domains on this host. Often only root may read a domain's XML; then the name
+/// comes from this host's [PrecheckReport]. Thread-safe.
 final class DomainNames {
     private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
@@ -27,7 +27,8 @@ final class DomainNames {
 
         record Known(String value) implements Name {}
 
-        /// The name of the file, which is right for libvirt's own files. If libvirt has no such domain, report the [#problem].
+        /// A name taken from the file name, which is right for libvirt's own files. If there is no such domain, report the
+        /// [#problem].
         record Guessed(String value, Path file) implements Name {
             String problem() {
                 return "%s can't be read, and there is no domain '%s'".formatted(file, value);
@@ -45,7 +46,7 @@ final class DomainNames {
     private final PacemakerTools tools;
     private final InstantSource clock;
 
-    /// By resource. A name is kept if a later report leaves out its VM.
+    /// The domain names from the report, by resource. A name is kept if a later report leaves out its VM.
     private final Map<String, String> reported = new HashMap<>();
 
     private Instant askedAt = Instant.EPOCH;

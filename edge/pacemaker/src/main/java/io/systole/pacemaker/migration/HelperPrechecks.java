@@ -17,7 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The checks that the root helper makes. What it leaves unanswered is [PrecheckResult.Unchecked].
+/// Requests the migration prechecks of files and connections from the root helper. Whatever it leaves unanswered becomes
+/// [PrecheckResult.Unchecked].
 record HelperPrechecks(RootHelper helper) {
     /// The parameters from which the agents make the address of the target.
     private static final List<String> CONNECTION =
@@ -29,7 +30,7 @@ record HelperPrechecks(RootHelper helper) {
                     "migration_network_suffix",
                     "node_ip_attribute");
 
-    /// The guests that would migrate over the same connections.
+    /// Groups the guests that would migrate over the same connections.
     static Collection<List<Guest>> byConnection(List<Guest> guests) {
         return guests.stream()
                 .collect(
@@ -79,8 +80,8 @@ record HelperPrechecks(RootHelper helper) {
         return List.copyOf(results);
     }
 
-    /// @param token   of the configuration that names the guests
-    /// @param running those that run here
+    /// @param token   identifies the configuration that names the guests
+    /// @param running the VMs that run on this host
     /// @throws IOException if the helper fails
     List<PrecheckResult> files(List<Guest> guests, Set<String> running, String token)
             throws IOException {

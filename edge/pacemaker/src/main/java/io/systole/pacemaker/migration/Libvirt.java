@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What the libvirt of this host knows of its live migrations. By default polkit lets every user read that.
+/// Reads the progress of this host's live migrations with `virsh domjobinfo`. By default polkit allows that for every user.
 final class Libvirt {
     static final String NO_ANSWER = "virsh does not answer";
 
@@ -30,11 +30,11 @@ final class Libvirt {
         this.names = new DomainNames(programs);
     }
 
-    /// It blocks during the guest's final pause.
+    /// Returns the state of the guest's migration job. The call blocks during the guest's final pause.
     Hypervisor.Job job(Hypervisor.Guest guest) {
-        Map<String, Long> facts;
+        Map<String, Long> values;
         try {
-            facts = statistics(guest);
+            values = statistics(guest);
         } catch (ToolException failure) {
             if (failure.reason() == ToolException.Reason.TIMEOUT)
                 return new Hypervisor.Unknown(NO_ANSWER);
@@ -44,27 +44,28 @@ final class Libvirt {
                     cause.matches(
                             ".*\\(error: (failed to get domain|.*domain is not running)[^;]*"));
         }
-        long total = facts.getOrDefault("memory_total", 0L);
+        long total = values.getOrDefault("memory_total", 0L);
         if (total == 0) return new Hypervisor.Idle();
-        long remaining = Math.min(total, facts.getOrDefault("memory_remaining", total));
-        OptionalLong rate = above(0, facts.get("memory_bps"));
+        long remaining = Math.min(total, values.getOrDefault("memory_remaining", total));
+        OptionalLong rate = above(0, values.get("memory_bps"));
         return new Hypervisor.Copying(
                 new MigrationProgress(
                         1 - (double) remaining / total,
                         rate,
                         rate.stream().map(it -> remaining / it).findFirst(),
-                        above(1, facts.get("memory_iteration")),
-                        above(0, facts.get("auto_converge_throttle"))),
+                        above(1, values.get("memory_iteration")),
+                        above(0, values.get("auto_converge_throttle"))),
                 remaining,
-                facts.getOrDefault("memory_processed", 0L),
-                Duration.ofMillis(facts.getOrDefault("downtime", 0L)));
+                values.getOrDefault("memory_processed", 0L),
+                Duration.ofMillis(values.getOrDefault("downtime", 0L)));
     }
 
     private static OptionalLong above(long limit, @Nullable Long value) {
         return value != null && value > limit ? OptionalLong.of(value) : OptionalLong.empty();
     }
 
-    /// libvirt measures it with the clocks of both hosts. Where it is unknown, the history shows no pause.
+    /// Returns the downtime of the last migration, which libvirt measures with the clocks of both hosts. If it is unknown, the
+    /// history shows no pause.
     Optional<Duration> lastPause(Hypervisor.Guest guest) {
         try {
             return Optional.ofNullable(
@@ -75,7 +76,7 @@ final class Libvirt {
         }
     }
 
-    /// Empty if the guest is not one of libvirt.
+    /// Returns an empty map if the guest does not use libvirt.
     private Map<String, Long> statistics(Hypervisor.Guest guest, String... options)
             throws ToolException {
         String config = guest.parameters().get("config");
@@ -103,11 +104,11 @@ final class Libvirt {
                                             ? "; the name is a guess, because %s can't be read"
                                                     .formatted(it.file())
                                             : ""));
-        var facts = new HashMap<String, Long>();
+        var values = new HashMap<String, Long>();
         STATISTIC
                 .matcher(answer.output())
                 .results()
-                .forEach(it -> facts.put(it.group(1), Long.valueOf(it.group(2))));
-        return facts;
+                .forEach(it -> values.put(it.group(1), Long.valueOf(it.group(2))));
+        return values;
     }
 }

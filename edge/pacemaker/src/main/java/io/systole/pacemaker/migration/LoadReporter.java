@@ -20,11 +20,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
-/// Measures the load of this host and its VMs, and publishes it as a private attribute. To be used by one thread.
+/// A task of `systoled` that measures the load of this host and its VMs, and publishes it in a private node attribute for load
+/// balancing. Not thread-safe.
 public final class LoadReporter {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    /// Until the second sample, so that a new host is not unknown for long.
+    /// The second sample comes sooner, so that the load of a new host is not unknown for long.
     private static final Duration FIRST_INTERVAL = Duration.ofSeconds(10);
 
     private final NodeName host;
@@ -36,8 +37,8 @@ public final class LoadReporter {
     private Set<String> notFound = Set.of();
     private boolean hasReported;
 
-    /// @param hostStatus of measuring and publishing the host's load
-    /// @param vmStatus   of finding the domain of each VM
+    /// @param hostStatus receives failures to measure or publish the host's load
+    /// @param vmStatus   receives failures to find a VM's domain
     public LoadReporter(NodeName host, TaskStatus hostStatus, TaskStatus vmStatus) {
         this(host, Programs.ofThisHost(), Path.of("/proc"), hostStatus, vmStatus);
     }
@@ -114,7 +115,7 @@ public final class LoadReporter {
         hasReported = true;
     }
 
-    /// The time until the next update.
+    /// Returns the time until the next update.
     public Duration pause() {
         return hasReported ? INTERVAL : FIRST_INTERVAL;
     }

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Reads the counters of this host and its guests from libvirt or Xen, and from `/proc`. Under libvirt the CPU time of this program is
-/// left out: it is small, except after its start. To be used by one thread.
+/// Reads the CPU and memory counters of this host and its guests from libvirt or Xen, and from `/proc`. Under libvirt the CPU
+/// time of this program is left out: it is small, except after its start. Not thread-safe.
 final class LoadSampler {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Pattern STATISTIC = Pattern.compile("(?m)^ +([\\w.]+)=(\\d{1,19})$");
@@ -88,19 +88,19 @@ final class LoadSampler {
         long resident = 0;
         for (var connection : resources.entrySet()) {
             Map<String, String> byDomain = connection.getValue();
-            // Asking would start a libvirt that has been stopped.
+            // A query would start a libvirt that has been stopped.
             if (Collections.disjoint(running, byDomain.values())
                     && !present.runsAny(byDomain.keySet())) continue;
             for (String block : statistics(connection.getKey()).split("(?m)^Domain: '")) {
                 String resource = byDomain.get(block.split("'\n", 2)[0]);
                 if (resource == null) continue;
-                Map<String, Double> facts = facts(block);
-                double memory = facts.getOrDefault("balloon.current", 0.0);
+                Map<String, Double> values = facts(block);
+                double memory = values.getOrDefault("balloon.current", 0.0);
                 vms.put(
                         resource,
                         new Counter(
-                                facts.getOrDefault("cpu.time", 0.0) / 1e9, (long) memory / 1024));
-                resident += (long) (facts.getOrDefault("balloon.rss", memory) / 1024);
+                                values.getOrDefault("cpu.time", 0.0) / 1e9, (long) memory / 1024));
+                resident += (long) (values.getOrDefault("balloon.rss", memory) / 1024);
             }
         }
         Set<String> domains =
@@ -119,18 +119,18 @@ final class LoadSampler {
                 vms);
     }
 
-    /// The time that all vCPUs have waited for a core is added to `cpu.time`: it is demand, too.
+    /// Parses one domain's statistics. The time that its vCPUs have waited for a core is added to `cpu.time`: it is demand, too.
     private static Map<String, Double> facts(String block) {
-        var facts = new HashMap<String, Double>();
+        var values = new HashMap<String, Double>();
         STATISTIC
                 .matcher(block)
                 .results()
                 .forEach(it ->
-                        facts.merge(
+                        values.merge(
                                 it.group(1).replaceFirst("^vcpu\\.\\d+\\.delay$", "cpu.time"),
                                 Double.valueOf(it.group(2)),
                                 Double::sum));
-        return facts;
+        return values;
     }
 
     private long cores() throws IOException {
@@ -139,7 +139,7 @@ final class LoadSampler {
                 .count();
     }
 
-    /// In MiB.
+    /// Returns a value of `/proc/meminfo`, in MiB.
     private long memory(String name) throws IOException {
         return MEMORY.matcher(Files.readString(proc.resolve("meminfo")))
                 .results()

@@ -13,19 +13,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// libvirt and Xen on this host. Xen reports neither progress nor pauses, and needs no steering: `xl` stops after five rounds.
+/// The [Hypervisor] that monitors and steers migrations under libvirt and Xen on this host. Xen reports neither progress nor
+/// pauses, and needs no steering: `xl` stops after five rounds.
 public final class LocalHypervisor implements Hypervisor {
-    /// It also checks the VMs, and keeps their definitions current.
+    /// The root helper. Besides steering migrations, it runs the prechecks and keeps definitions current.
     public static final RootHelper HELPER = RootHelper.at("/run/systole-helper.sock");
 
-    /// One guest in its final pause must not hold up the others.
+    /// The timeout of a query: one guest in its final pause must not hold up the others.
     private static final Duration PATIENCE = Duration.ofMillis(700);
 
     private final Libvirt libvirt;
     private final RootHelper helper;
     private final Path log;
 
-    /// The queries that have taken longer than that, by resource.
+    /// The queries that have exceeded that timeout, by resource.
     private final Map<String, CompletableFuture<Job>> slowQueries = new HashMap<>();
 
     LocalHypervisor(Programs programs, RootHelper helper, Path log) {

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The progress of several migrations in one short line: `vm1 0.34 125000000 12 3 20,vm2 0.50 - - - -`.
+/// Formats and parses the progress of a host's migrations as one node attribute: `vm1 0.34 125000000 12 3 20,vm2 0.50 - - - -`.
 final class MigrationProgressFormat {
     private MigrationProgressFormat() {}
 
@@ -34,7 +34,7 @@ final class MigrationProgressFormat {
         return number.isPresent() ? Long.toString(number.getAsLong()) : "-";
     }
 
-    /// What isn't understood is left out: another version may have written it.
+    /// Skips entries in an unknown format, which another version may have written.
     static Map<String, MigrationProgress> read(String text) {
         var migrations = new TreeMap<String, MigrationProgress>();
         for (String each : text.split(",")) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Supervises the VMs that leave this host, and publishes their progress. To be used by one thread.
+/// A task of `systoled` that supervises the migrations away from this host, and publishes their progress. Not thread-safe.
 ///
 /// The progress is a private node attribute, which is not in the CIB and causes no transition.
 public final class MigrationReporter {
@@ -41,7 +41,7 @@ public final class MigrationReporter {
         this.supervisor = new MigrationSupervisor(thisHost, hypervisor, this::publish, log);
     }
 
-    /// To be called every second while the document is up to date.
+    /// Call this every second while the CIB is up to date.
     public void update(Snapshot now) {
         Map<String, MigrationProgress> progress = supervisor.update(now);
         supervisor

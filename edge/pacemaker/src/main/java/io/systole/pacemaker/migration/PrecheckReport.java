@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The results of one host's checks, as the value of a private attribute:
+/// The results of one host's migration prechecks, as it publishes them in a private node attribute:
 /// `TIME REQUEST BOOT|web defines 123 www|web file-missing /srv/web.img|db,web unreachable xen2 TEXT|db unchecked files - TEXT`.
 ///
 /// @param request the highest value of [#REQUEST] that the host had seen when it began
 record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult> results) {
     static final String ATTRIBUTE = "systole-checks";
 
-    /// A counter. Who raises it, on any host, has all hosts check again.
+    /// The attribute with a counter. Raising it on any host makes all hosts repeat their prechecks.
     static final String REQUEST = "systole-check-request";
 
     /// When a host's `systoled` has ended, in seconds since 1970. `systoled.service` sets it, and the next run removes it.
@@ -39,7 +39,7 @@ record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult
                 .orElse(0);
     }
 
-    /// Whether no further report will follow for the same request.
+    /// Returns whether this is the last report for its request.
     boolean isFinal() {
         return results.stream()
                 .noneMatch(it ->
@@ -47,7 +47,7 @@ record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult
                                 && reason == Reason.CONNECTION_PENDING);
     }
 
-    /// @param value of [#ENDED]
+    /// @param value the value of [#ENDED]
     /// @return empty unless the daemon has ended after this report
     Optional<Instant> ended(String value) {
         return Optional.of(value)
@@ -56,7 +56,8 @@ record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult
                 .filter(it -> !it.isBefore(at));
     }
 
-    /// If it is too long, it says so, and keeps what refuses a migration.
+    /// Returns the attribute's value. If that is too long, it is truncated and marked so; the results that refuse a migration
+    /// come first.
     String format() {
         var text = new StringBuilder("%d %d %s".formatted(at.getEpochSecond(), request, boot));
         int length = text.length();

@@ -38,15 +38,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the pre-flight checks of this host, and publishes their results. The [FactReporter] gets those of the files, more often. To be used by one thread, which a hung mount may block:
-/// then the host is late.
+/// A task of `systoled` that runs the migration prechecks of this host, and publishes a [PrecheckReport]. The files are checked
+/// more often, for the [FactReporter].
+///
+/// Not thread-safe. A hung mount may block its thread; the host's report is then late.
 public final class PrecheckRunner {
-    /// Between two calls of [#update]. It delays the answer to a request.
+    /// The pause between two calls of [#update]. It delays the answer to a request.
     public static final Duration PAUSE = Duration.ofMillis(500);
 
     static final Duration INTERVAL = Duration.ofMinutes(10);
 
-    /// Every host logs each report.
+    /// The least time between reports when only the VMs or hosts have changed, because every host logs each report.
     private static final Duration AFTER_A_CHANGE = Duration.ofSeconds(30);
 
     /// How long the findings about files wait for the tests of connections. After that they are published first.
@@ -56,12 +58,14 @@ public final class PrecheckRunner {
 
     private static final Path INIT = Path.of("/proc/1/stat");
 
-    /// Among the fields after the name of the process.
+    /// The index in `/proc/PID/stat`, counted after the name of the process.
     private static final int START_TIME = 19;
 
-    /// @param guests those that may migrate
-    /// @param files those of all VMs whose files must be here
-    /// @param local the guests that run here
+    /// The VMs and target hosts to precheck.
+    ///
+    /// @param guests the VMs that may migrate
+    /// @param files all VMs whose files must be on this host
+    /// @param local those of `guests` that run here
     /// @param running all VMs that run here
     private record Subjects(
             List<Guest> guests,
@@ -70,10 +74,10 @@ public final class PrecheckRunner {
             List<NodeName> targets,
             Set<String> running) {}
 
-    /// What the other tasks of this host find, which is published with the checks.
+    /// Supplies the findings of this host's other tasks, which are published with the prechecks.
     @FunctionalInterface
     public interface FurtherFindings {
-        /// Returns when they are current.
+        /// Brings the findings up to date.
         default void refresh() {}
 
         List<PrecheckResult> latest();
@@ -120,12 +124,12 @@ public final class PrecheckRunner {
         this.log = log;
     }
 
-    /// Pacemaker has been away, and has lost the report.
+    /// Makes the next update publish again. Call this when Pacemaker has been away, and has lost the report.
     public void forget() {
         published = Optional.empty();
     }
 
-    /// To be called again and again while the document is up to date.
+    /// Call this periodically while the CIB is up to date.
     public void update() {
         Snapshot now = cluster.get();
         try {
@@ -196,7 +200,7 @@ public final class PrecheckRunner {
         return PrecheckReport.parse(text).orElse(report);
     }
 
-    /// Once for each cause, for as long as it lasts. A failure of the helper is logged by the status.
+    /// Logs each cause of a missed precheck once while it lasts. The task's status logs a failure of the helper.
     private void logMissed(PrecheckReport report) {
         if (hasHelperFailed) return;
         Set<String> before = logged;
@@ -210,7 +214,7 @@ public final class PrecheckRunner {
         }
     }
 
-    /// A host that is a container shares the kernel's id with its machine, so the start of process 1 is added, in clock ticks.
+    /// Returns an id of this boot. A container shares the kernel's boot id, so the start of process 1 is added, in clock ticks.
     private static String boot() throws IOException {
         String kernel = Files.readString(BOOT_ID).strip();
         if (!Files.isReadable(INIT)) return kernel;
@@ -250,7 +254,7 @@ public final class PrecheckRunner {
         return all;
     }
 
-    /// With the failures of the last tests.
+    /// Returns a pending result for each target, with the failures of the previous connection tests.
     private List<PrecheckResult> pendingConnections() {
         var results = new ArrayList<>(connections);
         results.removeIf(PrecheckResult.Unchecked.class::isInstance);
@@ -264,7 +268,7 @@ public final class PrecheckRunner {
         return results;
     }
 
-    /// The facts are published first, so that the scheduler has them when a command gets its answer.
+    /// Checks the files. The host facts are published first, so that the scheduler has them when a command gets its answer.
     private List<PrecheckResult> files(Snapshot now) throws ToolException {
         var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
         if (!vms.isEmpty())

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// The CPU time of all processes at one moment. Unlike the kernel's total, it is also right for a host in a container.
+/// A sample of the CPU time of all processes, from `/proc`. Unlike the kernel's total, it is also right for a host in a
+/// container.
 ///
 /// The time of a process includes that of its ended children. So the sum stays the same when a process ends, whichever process
 /// inherits its time.
@@ -24,12 +25,12 @@ record ProcessTimes(Map<String, Entry> processes) {
     private static final Pattern GUEST = Pattern.compile("-name.guest=([^,\\x00]+)");
     private static final String OWN_ID = Long.toString(ProcessHandle.current().pid());
 
-    // Among the fields after the name of the process.
+    // Indexes in `/proc/PID/stat`, counted after the name of the process.
     private static final int USER_TIME = 11;
     private static final int CHILDREN_SYSTEM_TIME = 14;
     private static final int START_TIME = 19;
 
-    /// @param domain that it runs, if it is a QEMU
+    /// @param domain the domain that the process runs, if it is a QEMU
     record Entry(long ticks, boolean isOwn, Optional<String> domain) {}
 
     static ProcessTimes read(Path proc) throws IOException {
@@ -71,8 +72,8 @@ record ProcessTimes(Map<String, Entry> processes) {
         return processes.values().stream().anyMatch(it -> isOf(it, domains));
     }
 
-    /// What all processes have used since then, except these domains and this program. It is negative if a process has ended
-    /// whose time no other has inherited.
+    /// Returns the ticks used since the earlier sample by all processes except these domains and this program. The result is
+    /// negative if a process has ended whose time no other has inherited.
     long otherTicksSince(ProcessTimes earlier, Set<String> domains) {
         long ticks = total() - earlier.total();
         for (var process : processes.entrySet()) {

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What the hosts report about the live migrations that are under way. To be used by any thread.
+/// Reads the progress of running live migrations, which each host's [MigrationReporter] publishes. Thread-safe.
 public final class ReportedMigrations {
-    /// The hosts report no more often.
+    /// How long the values are cached. The hosts don't report more often.
     private static final long PAUSE = Duration.ofSeconds(1).toNanos();
 
     private final PacemakerTools tools;
@@ -25,7 +25,7 @@ public final class ReportedMigrations {
         this.tools = tools;
     }
 
-    /// By resource. Asks the cluster only while something migrates.
+    /// Returns the progress by resource. Queries the cluster only while something migrates.
     public Map<String, MigrationProgress> of(Element document) {
         List<RecordedMigration> running =
                 OperationHistories.of(document).migrations().stream()

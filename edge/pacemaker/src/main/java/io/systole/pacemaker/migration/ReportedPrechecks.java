@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What the hosts report of their checks. To be used by any thread.
+/// Reads the migration precheck reports that all hosts publish, and requests new ones. Thread-safe.
 public final class ReportedPrechecks {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
@@ -32,7 +32,7 @@ public final class ReportedPrechecks {
                     (_, text) -> PrecheckReport.parse(text),
                     PrecheckReport::at);
 
-    /// How long a `systoled` that has ended is expected back.
+    /// How long a `systoled` that has ended is assumed to be restarting.
     private static final Duration RESTART = Duration.ofMinutes(1);
 
     /// The counter falls when a host leaves, so an older request proves nothing.
@@ -112,7 +112,7 @@ public final class ReportedPrechecks {
                 .toList();
     }
 
-    /// Waits only for the hosts that have reported before.
+    /// Requests new prechecks from all hosts, and waits up to 5 s for those that have reported before.
     public void repeat(Element document) throws InterruptedException {
         Instant began = clock.instant();
         try {
@@ -160,7 +160,7 @@ public final class ReportedPrechecks {
         return String.valueOf(failure.getMessage()).replaceFirst("\\.$", "");
     }
 
-    /// Whether the hosts report one checksum for a VM's definition. False if that is not known.
+    /// Returns whether all hosts report the same checksum for a VM's definition; false if that is unknown.
     public boolean areCopiesEqual(String vm, Element document) {
         try {
             return reports(document).values().stream()

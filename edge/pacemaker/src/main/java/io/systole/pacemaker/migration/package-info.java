@@ -1,4 +1,5 @@
-/// What `systoled` does about live migrations on its own host, and how other programs learn of it.
+/// The tasks of `systoled` that precheck and supervise this host's live migrations and measure its load, and the readers of their
+/// reports.
 @NullMarked
 package io.systole.pacemaker.migration;
 

@@ -16,13 +16,15 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A lasting connection to Pacemaker's attribute daemon, which reads node attributes without starting `attrd_updater`. To be used by any thread.
+/// Reads node attributes over a persistent connection to Pacemaker's attribute daemon, without starting `attrd_updater`.
+/// Thread-safe.
 final class AttributeDaemon implements AutoCloseable {
     static final String SERVICE = "attrd";
     private static final int BUFFER = 128 * 1024;
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    /// After a query without an answer. The daemon may hang, or expect the other layout and log each query as an error.
+    /// The back-off after an unanswered query. The daemon may hang, or expect the other header layout and log each query as an
+    /// error.
     private static final Duration PAUSE = Duration.ofSeconds(30);
 
     private final String service;
@@ -32,13 +34,13 @@ final class AttributeDaemon implements AutoCloseable {
     private int number;
     private long pausedUntil = System.nanoTime();
 
-    /// @param installed asked for each new connection, because Pacemaker may have been upgraded
+    /// @param installed is called for each new connection, because Pacemaker may have been upgraded
     AttributeDaemon(String service, Supplier<HeaderLayout> installed) {
         this.service = service;
         this.installed = installed;
     }
 
-    /// Returns the values of an attribute by host, or nothing if the daemon has not answered. `attrd_updater` can then tell why.
+    /// Returns the values of an attribute by host, or empty if the daemon has not answered. `attrd_updater` can then report why.
     synchronized Optional<Map<String, String>> query(String name) {
         if (System.nanoTime() - pausedUntil < 0) return Optional.empty();
         try {
@@ -47,7 +49,7 @@ final class AttributeDaemon implements AutoCloseable {
                 return answer.map(AttributeDaemon::values);
             pausedUntil = System.nanoTime() + PAUSE.toNanos();
         } catch (IpcException | MalformedMessageException | LinkageError lost) {
-            // The next query connects again. The error is that of a machine without libqb.
+            // The next query connects again. A LinkageError means that libqb is missing.
         }
         close();
         return Optional.empty();

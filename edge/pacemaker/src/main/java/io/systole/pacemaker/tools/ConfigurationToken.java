@@ -3,8 +3,8 @@ package io.systole.pacemaker.tools;
 import io.systole.cib.document.Element;
 import org.jspecify.annotations.Nullable;
 
-/// A word that changes with the configuration, except with meta-attributes and utilization. By it the root helper knows when to read the
-/// configuration again, which is too costly for each request. To be used by one thread at a time.
+/// Computes a hash of the CIB's configuration, without meta-attributes and utilization. The root helper gets it with a request,
+/// and reads the configuration again only when it differs, because that is costly. Not thread-safe.
 public final class ConfigurationToken {
     private @Nullable Element configuration;
     private String token = "";

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Asks Corosync how long it waits.
+/// Reads Corosync's timeouts with `corosync-cmapctl`.
 public final class CorosyncTimeouts {
     private static final Duration LIMIT = Duration.ofSeconds(2);
     private static final Pattern VALUE = Pattern.compile("(?m)= (\\d{1,9})$");
 
     private CorosyncTimeouts() {}
 
-    /// From the last word of a host until the others continue without it: first the token is missed, then its consent.
+    /// Returns the time from a host's last message until the others continue without it: the token plus the consensus timeout.
     public static Optional<Duration> untilLoss(Programs programs) {
         var command =
                 List.of(

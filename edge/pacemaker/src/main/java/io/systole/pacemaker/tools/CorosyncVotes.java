@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Asks Corosync for its votes.
+/// Reads the quorum votes of the hosts and of the quorum device with `corosync-quorumtool`.
 public final class CorosyncVotes {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    /// With addresses, because looking up names may take long.
+    /// `-i` prints addresses, because looking up names may take long.
     private static final List<String> COMMAND = List.of("corosync-quorumtool", "-s", "-i");
 
     /// `2  1  A,V,NMW 10.0.0.2`: id, votes, and what the quorum device does for this member. The device itself has the id 0.
@@ -22,7 +22,7 @@ public final class CorosyncVotes {
 
     private CorosyncVotes() {}
 
-    /// @param ids of the hosts in the CIB, which are Corosync's
+    /// @param ids the hosts' node ids in the CIB, which are also Corosync's
     public static Optional<Votes> ask(Programs programs, Map<NodeName, String> ids) {
         // Pacemaker opens Corosync to the group haclient, but Corosync looks only at a process's
         // first group.
@@ -56,7 +56,7 @@ public final class CorosyncVotes {
             int votes = Integer.parseInt(member.group(2));
             NodeName host = names.get(member.group(1));
             if (member.group(1).equals("0")) device = votes;
-            // It might be the very host that is asked about.
+            // An unknown member might be the very host that the caller is interested in.
             else if (host == null) return Optional.empty();
             else voters.add(new Votes.Voter(host, votes, member.group(3).startsWith("A,V,")));
         }

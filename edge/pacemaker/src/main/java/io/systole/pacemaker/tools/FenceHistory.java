@@ -8,14 +8,14 @@ import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Reads Pacemaker's list of past fencings.
+/// Parses the events in the XML output of `stonith_admin --history`.
 final class FenceHistory {
-    /// Who has fenced, if it was an operator with `stonith_admin --confirm`.
+    /// The `delegate` of a fencing that an operator has confirmed with `stonith_admin --confirm`.
     private static final String BY_HAND = "a human";
 
     private FenceHistory() {}
 
-    /// Empty while the fencing is under way.
+    /// Returns empty while the fencing is under way.
     static Optional<PastFencing> read(Element event) {
         return event.attribute("completed")
                 .flatMap(FenceHistory::time)
@@ -34,7 +34,7 @@ final class FenceHistory {
                                 event.attribute("status", "").equals("success")));
     }
 
-    /// `2026-12-17 19:54:17Z`, by some versions with fractions of the second.
+    /// Parses `2026-12-17 19:54:17Z`. Some versions add fractions of a second.
     private static Optional<Instant> time(String text) {
         return DateText.parse(text.replaceFirst("\\.\\d+", ""), Instant.EPOCH);
     }

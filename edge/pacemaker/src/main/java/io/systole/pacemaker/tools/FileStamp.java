@@ -6,11 +6,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 
-/// What shows that a file has changed, without reading it.
+/// The inode, modification time and size of a file, by which a change is detected without reading it.
 public record FileStamp(String inode, FileTime modified, long size) {
-    /// Empty if there is no such file.
+    /// Returns empty if there is no such file.
     public static Optional<FileStamp> of(Path file) throws IOException {
-        // Many of the files that are asked for each second are missing, and an exception costs more
+        // Many of the files that are polled each second are missing, and an exception costs more
         // than the system call.
         var attributes =
                 file.getFileSystem()

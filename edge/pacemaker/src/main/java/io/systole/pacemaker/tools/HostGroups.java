@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/// The groups of this host's users, also of those that a directory knows.
+/// Looks up the Unix groups of a user with `id`, which also covers the users of a directory service.
 public final class HostGroups {
-    /// Pacemaker lets its members in, and so do Hawk and pcs.
+    /// The group whose members Pacemaker, Hawk and pcs admit.
     public static final String OPERATORS = "haclient";
 
     private HostGroups() {}
 
-    /// None for an unknown user.
+    /// Returns the names of the user's groups. An unknown user is in no group.
     public static Set<String> of(String user) throws IOException {
         Process process =
                 new ProcessBuilder("id", "--groups", "--name", "--", user)

@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/// Sets and deletes attributes of nodes that last until the node leaves the cluster, by `attrd_updater`.
+/// Sets and deletes transient node attributes with `attrd_updater`, for the scheduler daemon.
 ///
-/// Returns at once; what comes of it is seen in the next document.
+/// The methods return at once; the result appears in a later CIB.
 public interface NodeAttributes {
+    /// Sets an attribute, which lasts until the node leaves the cluster.
     void set(String node, String name, String value);
 
     void delete(String node, String name);
 
-    /// Has all attributes of all nodes written to the document again.
+    /// Makes Pacemaker write all attributes of all nodes to the CIB again.
     void refresh();
 
     /// @param log receives a failure, once until the tool has worked again

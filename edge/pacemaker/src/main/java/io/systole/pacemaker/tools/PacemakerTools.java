@@ -22,11 +22,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// What the command line asks of a running cluster, and how Pacemaker's tools do it.
+/// Queries and changes a running cluster through Pacemaker's command-line tools, such as `cibadmin`, `crm_mon` and
+/// `stonith_admin`.
 public final class PacemakerTools {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /// Beyond the cluster's timeout: several devices may be tried, and each may have a timeout of its own.
+    /// Added to the cluster's fencing timeout: several devices may be tried, and each may have a timeout of its own.
     private static final Duration FENCING_RESERVE = Duration.ofMinutes(5);
 
     // Exit codes that all of Pacemaker's tools share.
@@ -39,7 +40,7 @@ public final class PacemakerTools {
     private static final int NO_SUCH_OBJECT = 105;
     private static final int TIMEOUT = 124;
 
-    /// How `crm_diff` ends if there is a difference.
+    /// The exit code of `crm_diff` if there is a difference.
     private static final int DIFFERENT = 1;
 
     private static final Pattern ATTRIBUTE =
@@ -51,7 +52,7 @@ public final class PacemakerTools {
         this.programs = programs;
     }
 
-    /// The hosts of the cluster, in the order of its configuration.
+    /// Returns the hosts of the cluster, in the order of its configuration.
     public List<ClusterNode> nodes() throws ToolException {
         return xml("crm_mon", "--one-shot", "--output-as=xml")
                 .child("nodes")
@@ -67,31 +68,32 @@ public final class PacemakerTools {
                 .orElse(List.of());
     }
 
-    /// The document with its configuration only, from this host's copy.
+    /// Returns a CIB with only the configuration, from this host's copy.
     public Element configured() throws ToolException {
         return Element.of("cib")
                 .adding(xml("cibadmin", "--query", "--local", "--scope", "configuration"));
     }
 
-    /// The same with the attributes of the document, by which it is interpreted.
+    /// Returns the configuration with an empty status and with the attributes of the `cib` element, which are needed to interpret
+    /// it.
     public Element withoutStatus() throws ToolException {
         return xml("cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children")
                 .withChildren(configured().children())
                 .adding(Element.of("status"));
     }
 
-    /// Of this host's CIB. It is quick at any size.
+    /// Returns the version of this host's CIB. The query is quick at any size.
     public CibVersion version() throws ToolException {
         return CibVersion.of(
                 xml("cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children"));
     }
 
-    /// The version to which a patch of this document must refer: that of the DC.
+    /// Returns the version to which a patch of this CIB must refer: that of the DC.
     ///
     /// Each host checks a patch against its own copy, and one that has just joined may have counted more updates than the DC. A patch
     /// that only such hosts accept gives them a higher epoch, and from then on they refuse the DC's copy.
     ///
-    /// @return that of the document if there is no DC, or it does not answer
+    /// @return the given CIB's own version if there is no DC, or it does not answer
     public CibVersion versionForPatch(Element document) {
         Optional<NodeName> dc =
                 CibValues.coordinator(document).filter(it -> CibValues.isMember(document, it));
@@ -114,12 +116,12 @@ public final class PacemakerTools {
         }
     }
 
-    /// The name that this host has in the cluster.
+    /// Returns the node name of this host.
     public String thisNode() throws ToolException {
         return run("crm_node", "--name").output();
     }
 
-    /// Empty where Pacemaker's programs don't reveal it.
+    /// Returns the installed release of Pacemaker, or empty if `pacemakerd` does not report it.
     public Optional<PacemakerVersion> installedVersion() {
         try {
             return PacemakerVersion.ofFeatures(run("pacemakerd", "--features").output());
@@ -128,13 +130,14 @@ public final class PacemakerTools {
         }
     }
 
-    /// The state of a host's controller, such as `S_IDLE`. Releases differ in the stream on which they print it.
+    /// Returns the state of a host's controller, such as `S_IDLE`. Releases differ in the stream on which they print it.
     public String controllerState(String host) throws ToolException {
         Result result = run("crmadmin", "--quiet", "--status", host);
         return result.output() + result.errors();
     }
 
-    /// The values of a node attribute, by host. If the tool is needed, its text form is read: 2.1.2 has no other.
+    /// Returns the values of a node attribute, by host. The fallback, `attrd_updater`, is read in its text form: 2.1.2 has no
+    /// other.
     public Map<String, String> attribute(String name) throws ToolException {
         Optional<Map<String, String>> direct = programs.nodeAttribute(name);
         if (direct.isPresent()) return direct.get();
@@ -149,13 +152,13 @@ public final class PacemakerTools {
         return values;
     }
 
-    /// Sets an attribute of this host that only the cluster's memory holds. It triggers no transition.
+    /// Sets a private attribute of this host. It is not written to the CIB, so it triggers no transition.
     public void setPrivateAttribute(String name, String value) throws ToolException {
         // Readers see the value at once. The delay only spares a second log line for each change.
         update(value, "--private", "--delay", "1h", "--name", name);
     }
 
-    /// Sets a transient attribute of this host in the document, which ends the running transition.
+    /// Sets a transient attribute of this host in the CIB, which aborts the running transition.
     public void setAttribute(String name, String value) throws ToolException {
         update(value, "--name", name);
     }
@@ -173,7 +176,7 @@ public final class PacemakerTools {
         run("attrd_updater", "--name", name, "--delete");
     }
 
-    /// Has the attributes of all hosts written to the document again.
+    /// Makes Pacemaker write the attributes of all hosts to the CIB again.
     public void refreshAttributes() throws ToolException {
         run("attrd_updater", "--refresh");
     }
@@ -191,7 +194,7 @@ public final class PacemakerTools {
         run("crm_attribute", "--type", "crm_config", "--name", name, "--update", value);
     }
 
-    /// Whether a service starts with this host; empty if systemd does not know it.
+    /// Returns whether a service is enabled in systemd, or empty if that is unknown.
     public Optional<Boolean> startsWithHost(String service) {
         try {
             return switch (start("systemctl", "is-enabled", service).output()) {
@@ -204,7 +207,7 @@ public final class PacemakerTools {
         }
     }
 
-    /// Another host than this one is reached by ssh.
+    /// Reboots a host, by ssh unless it is this one.
     public void reboot(String host) throws ToolException {
         var command = new ArrayList<>(List.of("systemctl", "reboot"));
         if (!host.equals(thisNode()))
@@ -216,22 +219,22 @@ public final class PacemakerTools {
                     "`%s` has failed: %s".formatted(String.join(" ", command), result.errors()));
     }
 
-    /// The whole document, with its status.
+    /// Returns the whole CIB, with its status.
     public Element document() throws ToolException {
         return xml("cibadmin", "--query");
     }
 
-    /// Forgets what is known of a resource, and has it probed again on all hosts. Nothing is interrupted.
+    /// Deletes the history of a resource, so that it is probed again on all hosts. Nothing is interrupted.
     public void refresh(String resource) throws ToolException {
         run("crm_resource", "--refresh", "--resource", resource);
     }
 
-    /// The same on one host only.
+    /// Refreshes a resource on one host only.
     public void refresh(String resource, String host) throws ToolException {
         run("crm_resource", "--refresh", "--resource", resource, "--node", host);
     }
 
-    /// Returns when the host is fenced.
+    /// Fences a host, and waits for the result.
     public void fence(String host, FenceAction action) throws ToolException {
         String option =
                 switch (action) {
@@ -251,7 +254,7 @@ public final class PacemakerTools {
         judge(result, "stonith_admin");
     }
 
-    /// The fence devices that say they can reach the host.
+    /// Returns the fence devices that say they can reach the host.
     public List<String> fenceDevices(String host) throws ToolException {
         return xml("stonith_admin", "--list", host, "--output-as=xml")
                 .everything()
@@ -260,12 +263,12 @@ public final class PacemakerTools {
                 .toList();
     }
 
-    /// Tells the cluster that a lost host is off.
+    /// Confirms to the cluster that a lost host is off.
     public void confirmOff(String host) throws ToolException {
         run("stonith_admin", "--confirm", host);
     }
 
-    /// The latest first.
+    /// Returns the finished fencing attempts, the latest first.
     public List<PastFencing> fencings() throws ToolException {
         return xml("stonith_admin", "--history", "*", "--verbose", "--output-as=xml")
                 .everything()
@@ -275,11 +278,11 @@ public final class PacemakerTools {
                 .toList();
     }
 
-    /// Changes the whole document at once, if it still is as it was seen: each change since then, also of the status, has this
-    /// one refused as outdated.
+    /// Patches the CIB atomically from `seen` to `changed`. After any other change since `seen`, even of the status, it fails
+    /// with [Reason#OUTDATED].
     ///
-    /// @param changed of a higher epoch than `seen`. What both leave out, as the status, stays as it is
-    /// @param user    whom the cluster notes, and whose access control lists hold; by default that of this process
+    /// @param changed must have a higher epoch than `seen`. What both leave out, such as the status, stays as it is
+    /// @param user    the user whom the cluster records, and whose ACLs apply; by default that of this process
     public void change(Element seen, Element changed, Optional<String> user) throws ToolException {
         try (var files = new TemporaryFiles()) {
             String[] comparison = {
@@ -322,10 +325,10 @@ public final class PacemakerTools {
 
     private Result start(String... command) throws ToolException {
         Result result = programs.run(LIMIT, List.of(command));
-        // Until 3.0.1 it fails so when the CIB manager needed a new copy. A patch names its
-        // version, so none applies twice.
-        boolean mayPass = command[0].equals("cibadmin") && result.exitCode() == ERROR;
-        return mayPass ? programs.run(LIMIT, List.of(command)) : result;
+        // Until 3.0.1, cibadmin fails like this when the CIB manager needed a new copy. A retry is
+        // safe: a patch names its version, so none applies twice.
+        boolean isRetryable = command[0].equals("cibadmin") && result.exitCode() == ERROR;
+        return isRetryable ? programs.run(LIMIT, List.of(command)) : result;
     }
 
     private static Result judge(Result result, String... command) throws ToolException {

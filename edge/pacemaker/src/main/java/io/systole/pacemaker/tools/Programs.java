@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Runs programs of this host. Tests answer in their place.
+/// Runs external programs on this host. Tests replace it with canned results.
 @FunctionalInterface
 public interface Programs {
-    /// How a program ended, and what it wrote.
+    /// The exit code, standard output and standard error of a program.
     record Result(int exitCode, String output, String errors) {}
 
     /// Runs a program to its end.
     ///
-    /// @param limit after which it is ended
-    /// @throws ToolException if it isn't installed or takes too long; how it ends is for the caller to judge
-    Result run(Duration limit, List<String> command) throws ToolException;
+    /// @param timeout the time after which it is killed
+    /// @throws ToolException if it isn't installed or times out, but not because of its exit code
+    Result run(Duration timeout, List<String> command) throws ToolException;
 
     /// Returns the values of a node attribute by host, if they can be had without a program.
     default Optional<Map<String, String>> nodeAttribute(String name) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Real processes.
+/// The real [Programs]: starts child processes, and reads node attributes directly from Pacemaker's attribute daemon.
 final class ProgramsOfThisHost implements Programs {
     /// One connection serves the whole process.
     private static final AttributeDaemon ATTRIBUTES =
@@ -32,17 +32,17 @@ final class ProgramsOfThisHost implements Programs {
     }
 
     @Override
-    public Result run(Duration limit, List<String> command) throws ToolException {
+    public Result run(Duration timeout, List<String> command) throws ToolException {
         Process process = start(command);
         try {
             process.getOutputStream().close();
             var output = reading(process.getInputStream());
             var errors = reading(process.getErrorStream());
-            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS))
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS))
                 throw new ToolException(
                         Reason.TIMEOUT,
                         "`%s` did not end within %d s."
-                                .formatted(String.join(" ", command), limit.toSeconds()));
+                                .formatted(String.join(" ", command), timeout.toSeconds()));
             return new Result(process.exitValue(), output.join().strip(), errors.join().strip());
         } catch (IOException broken) {
             throw new ToolException(Reason.FAILED, command.getFirst() + ": " + broken.getMessage());
@@ -78,7 +78,7 @@ final class ProgramsOfThisHost implements Programs {
                 task -> Thread.ofVirtual().start(task));
     }
 
-    /// Pacemaker's tools lie where only root's PATH leads.
+    /// Falls back to `/usr/sbin`, which has Pacemaker's tools but is only in root's PATH.
     private static Process started(List<String> command) throws IOException {
         try {
             return new ProcessBuilder(command).start();

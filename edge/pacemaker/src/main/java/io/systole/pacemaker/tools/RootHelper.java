@@ -7,13 +7,14 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 
-/// A program of the package that runs as root behind a socket. It answers one request on each connection, within a minute.
+/// The client interface of a helper program that runs as root behind a UNIX socket, and does for `systoled` what needs
+/// privileges. The helper answers one request on each connection, within a minute.
 @FunctionalInterface
 public interface RootHelper {
-    /// The unit of the helper for definitions and migrations.
+    /// The systemd unit of the helper for definitions and migrations.
     String SOCKET = "systole-helper.socket";
 
-    /// Takes a request of one line, and returns the answer.
+    /// Sends a request of one line, and returns the raw answer.
     String ask(String request) throws IOException;
 
     static RootHelper at(String socketFile) {
@@ -25,9 +26,9 @@ public interface RootHelper {
         };
     }
 
-    /// Returns the answer if its last line is "ok".
+    /// Sends a request, and returns the answer if its last line is "ok".
     ///
-    /// @param program what the helper runs, for the message if it says nothing
+    /// @param program the name to use in the error message if the answer is empty
     /// @throws IOException with the last line otherwise
     default String run(String program, String request) throws IOException {
         String answer = ask(request).strip();

@@ -22,7 +22,7 @@ public final class SchedulerSwitch {
     /// @param text why, and what to do
     public record Postponement(String text) {}
 
-    /// More than it ever needs: it ends by itself.
+    /// Longer than the script ever needs: it ends by itself.
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
     private static final int POSTPONED = 10;
@@ -54,17 +54,17 @@ public final class SchedulerSwitch {
         };
     }
 
-    /// Whether Pacemaker has no process on this host, as opposed to not answering.
+    /// Returns whether Pacemaker has no process on this host, as opposed to not answering.
     public boolean isPacemakerStopped() throws ToolException {
         return run("runs").output().equals("no");
     }
 
-    /// Lets Systole answer questions of its own, beside the cluster.
+    /// Runs Systole's scheduler daemon on test requests, apart from the cluster.
     public void tryOut() throws ToolException {
         run("try");
     }
 
-    /// From now on Systole decides on this host; a running daemon of Pacemaker is exchanged.
+    /// Makes Systole the scheduler of this host, and replaces a running daemon of Pacemaker.
     ///
     /// Also returns if Systole does not answer yet: the caller waits for it, or goes back to Pacemaker's own scheduler.
     public Optional<Postponement> useSystole() throws ToolException {
@@ -74,17 +74,17 @@ public final class SchedulerSwitch {
                 : postponement(judge("systole", result));
     }
 
-    /// From now on Pacemaker's own scheduler decides on this host; a running Systole is exchanged.
+    /// Makes Pacemaker's own scheduler the scheduler of this host, and replaces a running Systole.
     public Optional<Postponement> useStock() throws ToolException {
         return postponement(run("stock"));
     }
 
-    /// A running Systole is exchanged for the installed one.
+    /// Replaces a running Systole with the installed version.
     public Optional<Postponement> restart() throws ToolException {
         return postponement(run("restart"));
     }
 
-    /// Does what an interrupted exchange has left undone.
+    /// Completes an interrupted exchange.
     public void finish() throws ToolException {
         run("finish");
     }
@@ -95,27 +95,28 @@ public final class SchedulerSwitch {
                 : Optional.empty();
     }
 
-    private Result run(String what) throws ToolException {
-        return judge(what, start(what));
+    private Result run(String subcommand) throws ToolException {
+        return judge(subcommand, start(subcommand));
     }
 
-    private Result judge(String what, Result result) throws ToolException {
-        String said = (result.errors() + " " + result.output()).strip();
+    private Result judge(String subcommand, Result result) throws ToolException {
+        String message = (result.errors() + " " + result.output()).strip();
         return switch (result.exitCode()) {
             case 0, POSTPONED -> result;
-            case NOT_INSTALLED -> throw new ToolException(Reason.NOT_INSTALLED, said);
-            case NOT_ALLOWED -> throw new ToolException(Reason.NOT_ALLOWED, said);
-            case NO_ANSWER -> throw new ToolException(Reason.FAILED, said);
-            case TIMEOUT -> throw new ToolException(Reason.TIMEOUT, said);
+            case NOT_INSTALLED -> throw new ToolException(Reason.NOT_INSTALLED, message);
+            case NOT_ALLOWED -> throw new ToolException(Reason.NOT_ALLOWED, message);
+            case NO_ANSWER -> throw new ToolException(Reason.FAILED, message);
+            case TIMEOUT -> throw new ToolException(Reason.TIMEOUT, message);
             default ->
                     throw new ToolException(
-                            Reason.FAILED, "`%s %s` failed: %s".formatted(script, what, said));
+                            Reason.FAILED,
+                            "`%s %s` failed: %s".formatted(script, subcommand, message));
         };
     }
 
-    private Result start(String what) throws ToolException {
+    private Result start(String subcommand) throws ToolException {
         try {
-            return programs.run(LIMIT, List.of(script.toString(), what));
+            return programs.run(LIMIT, List.of(script.toString(), subcommand));
         } catch (ToolException failure) {
             if (failure.reason() != Reason.NOT_INSTALLED) throw failure;
             throw new ToolException(

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Asks Pacemaker's own scheduler, by `crm_simulate`, for what it would decide: the way out when ours can't.
+/// Runs Pacemaker's own scheduler on a CIB through `crm_simulate`, as a fallback when Systole's fails, and for comparisons.
 public final class StockScheduler {
     private static final int SECONDS = 30;
 
@@ -23,12 +23,12 @@ public final class StockScheduler {
         this.simulator = simulator;
     }
 
-    /// The transition graph, or nothing if that scheduler can't be asked or has no answer either.
+    /// Returns the transition graph, or empty if `crm_simulate` can't be run or produces none.
     public Optional<Element> decide(Element document) {
         return decide(new ByteArrayInputStream(CibWriter.write(document).getBytes(UTF_8)));
     }
 
-    /// The same for the text of a document.
+    /// Like [#decide(Element)], for the XML text of a CIB.
     public Optional<Element> decide(InputStream document) {
         try {
             Process process =
@@ -41,7 +41,7 @@ public final class StockScheduler {
                                     "/dev/stdout")
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start();
-            // Its end closes the stream that is read below.
+            // Killing it closes the stream that is read below.
             CompletableFuture.delayedExecutor(SECONDS, TimeUnit.SECONDS)
                     .execute(process::destroyForcibly);
             try {

@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Texts for tools that are too long for a command line. Only this user may read them: they can hold passwords.
+/// Writes temporary files for tool input that is too long for a command line, and deletes them on close. Only this user may read
+/// them, because they can hold passwords.
 final class TemporaryFiles implements AutoCloseable {
     private final List<Path> files = new ArrayList<>();
 

@@ -1,8 +1,8 @@
 package io.systole.pacemaker.tools;
 
-/// A tool could not do what it was asked for. The message is for the operator.
+/// Thrown when an external tool, usually one of Pacemaker's, fails or can't be run. The message is meant for the operator.
 public final class ToolException extends Exception {
-    /// What stands in the way.
+    /// The kind of failure.
     public enum Reason {
         /// Pacemaker does not run on this host, or does not answer.
         NO_CLUSTER,
@@ -11,7 +11,7 @@ public final class ToolException extends Exception {
         /// The tool, or Pacemaker itself, is not installed on this host.
         NOT_INSTALLED,
         TIMEOUT,
-        /// The cluster's document has changed since it was looked at.
+        /// The CIB has changed since it was read.
         OUTDATED,
         /// Pacemaker does not accept the configuration.
         INVALID,

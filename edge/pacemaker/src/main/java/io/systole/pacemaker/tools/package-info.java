@@ -1,4 +1,4 @@
-/// Pacemaker's own command-line tools, with a method for each request. Node attributes are read from their daemon directly.
+/// Wraps the command-line tools of Pacemaker, Corosync and the host. Node attributes are read from their daemon directly.
 @NullMarked
 package io.systole.pacemaker.tools;
 

@@ -14,7 +14,7 @@ import io.systole.pacemaker.wire.Notification;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A connection to the CIB manager that is notified of each change.
+/// One libqb connection to Pacemaker's CIB manager, which queries the CIB and receives a notification of each change.
 final class CibConnection implements AutoCloseable {
     private static final String NAME = "systole";
     private static final String SENDER = "the CIB manager";
@@ -29,9 +29,9 @@ final class CibConnection implements AutoCloseable {
     private final MessageReader events = new MessageReader(limits);
     private int number;
 
-    /// @param client newly connected; closed with this
-    /// @param firstAnswer how long to wait for it: a manager that knows only the other layout gives none
-    CibConnection(IpcClient client, HeaderLayout layout, Duration firstAnswer)
+    /// @param client newly connected; is closed with this connection
+    /// @param firstTimeout the wait for the first answer: a manager that knows only the other header layout gives none
+    CibConnection(IpcClient client, HeaderLayout layout, Duration firstTimeout)
             throws MalformedMessageException {
         this.client = client;
         this.layout = layout;
@@ -39,11 +39,11 @@ final class CibConnection implements AutoCloseable {
                 layout == HeaderLayout.UNTIL_3_0_0
                         ? CibRequest.REGISTER
                         : CibRequest.REGISTER_WITHOUT_OPTIONS,
-                firstAnswer);
+                firstTimeout);
         ask(CibRequest.SUBSCRIBE, PATIENCE);
     }
 
-    /// The whole document as it is now. Changes before and after it are reported as well.
+    /// Queries the whole CIB. Notifications may still arrive for changes that it already contains.
     Element document() throws MalformedMessageException {
         Element answer = ask(CibRequest.QUERY, PATIENCE);
         return answer.child("cib_calldata")
@@ -54,25 +54,25 @@ final class CibConnection implements AutoCloseable {
                                         .formatted(answer.attribute("cib_rc", "unknown"))));
     }
 
-    private Element ask(CibRequest request, Duration patience) throws MalformedMessageException {
+    private Element ask(CibRequest request, Duration timeout) throws MalformedMessageException {
         number++;
         MessageWriter.requestWithReceipt(layout, number, request.toXml(NAME), BUFFER)
                 .forEach(client::send);
         while (true) {
-            Optional<byte[]> part = client.response(patience);
+            Optional<byte[]> part = client.response(timeout);
             if (part.isEmpty())
                 throw new IpcException(
                         "the CIB manager gave no answer within %d ms"
-                                .formatted(patience.toMillis()));
+                                .formatted(timeout.toMillis()));
             Optional<Message> answer = responses.read(part.get());
             if (answer.isPresent() && answer.get().number() == number)
                 return answer.get().parsed(SENDER);
         }
     }
 
-    /// What is reported next; empty if nothing is when the time is up.
-    Optional<Notification> next(Duration patience) throws MalformedMessageException {
-        Optional<byte[]> part = client.event(patience);
+    /// Returns the next notification, or empty if no complete one has arrived.
+    Optional<Notification> next(Duration timeout) throws MalformedMessageException {
+        Optional<byte[]> part = client.event(timeout);
         if (part.isEmpty()) return Optional.empty();
         Optional<Message> event = events.read(part.get());
         if (event.isEmpty()) return Optional.empty();

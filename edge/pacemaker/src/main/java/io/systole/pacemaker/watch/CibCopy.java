@@ -7,14 +7,14 @@ import io.systole.control.history.CibUpdate;
 import io.systole.pacemaker.wire.Notification;
 import java.util.Optional;
 
-/// Decides what a notification means for the copy of the document.
+/// The local copy of the CIB in a [CibWatch]. It applies the patch of a notification, or detects that it is out of date.
 record CibCopy(Element document) {
     sealed interface Outcome {
         record Updated(CibUpdate update) implements Outcome {}
 
         record Unchanged() implements Outcome {}
 
-        /// The document has to be read again.
+        /// The CIB has to be queried again.
         record Outdated(String why) implements Outcome {}
     }
 
@@ -29,7 +29,7 @@ record CibCopy(Element document) {
     private Outcome after(Patch patch) {
         CibVersion version = CibVersion.of(document);
         if (!patch.source().equals(version)) {
-            // Reported before the document was read.
+            // The CIB that was queried already contains this change.
             if (patch.target().compareTo(version) <= 0) return new Outcome.Unchanged();
             return new Outcome.Outdated(
                     "a change from %s to %s, when %s was known"

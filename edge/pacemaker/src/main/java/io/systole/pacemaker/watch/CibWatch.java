@@ -12,7 +12,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Follows the live document, in a thread of its own, until it is closed. When the CIB manager is gone, it connects again.
+/// Keeps a live copy of the CIB, and passes each change to a listener, in a thread of its own. It reconnects whenever the
+/// connection to Pacemaker's CIB manager is lost, until it is closed.
 public final class CibWatch implements AutoCloseable {
     /// The CIB manager's service for clients that only read. It accepts root and the group haclient.
     public static final String SERVICE = "cib_ro";
@@ -20,10 +21,11 @@ public final class CibWatch implements AutoCloseable {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
-    /// How long a closed watch may still sleep.
+    /// The longest wait for a notification, and so how long the thread may outlive [#close].
     private static final Duration LONGEST_NAP = Duration.ofSeconds(30);
 
-    /// When Java ends, it waits up to 0.3 s for a thread that sleeps in libqb. For the sake of short commands, naps grow slowly.
+    /// On exit the JVM waits up to 0.3 s for a thread that is blocked in libqb. So waits start short, for the sake of short
+    /// commands.
     private static final Duration FIRST_NAP = Duration.ofMillis(10);
 
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(2);
@@ -34,7 +36,7 @@ public final class CibWatch implements AutoCloseable {
         /// It has not refused a connection, however slow it may be.
         PRESENT,
         ABSENT,
-        /// It answers, but its document can't be read.
+        /// It answers, but its CIB can't be read.
         UNREADABLE
     }
 
@@ -57,7 +59,7 @@ public final class CibWatch implements AutoCloseable {
         return start(service, Optional.empty(), listener);
     }
 
-    /// @param installed spares an attempt in a layout that the manager does not know
+    /// @param installed the release of Pacemaker, which saves an attempt with the wrong header layout
     public static CibWatch start(
             String service, Optional<PacemakerVersion> installed, Consumer<CibUpdate> listener) {
         var watch = new CibWatch(service, HeaderLayout.of(installed), listener);
@@ -65,7 +67,7 @@ public final class CibWatch implements AutoCloseable {
         return watch;
     }
 
-    /// Why no updates arrive from the cluster at present; empty if there is no problem.
+    /// Returns why no updates arrive from the cluster, or empty if there is no problem.
     public Optional<String> problem() {
         return problem;
     }
@@ -101,7 +103,7 @@ public final class CibWatch implements AutoCloseable {
         }
     }
 
-    /// Which layout the manager knows shows only when it answers.
+    /// Connects, and switches the header layout after a failure: only an answer shows which layout the manager knows.
     private CibConnection connect() throws MalformedMessageException {
         var client = open();
         try {
@@ -111,7 +113,7 @@ public final class CibWatch implements AutoCloseable {
         } catch (MalformedMessageException | IpcException refused) {
             client.close();
             layout = other(layout);
-            // Silence may as well be that of a slow host.
+            // The host may also just be slow.
             if (firstAnswer.compareTo(LATEST_FIRST_ANSWER) < 0)
                 firstAnswer = firstAnswer.multipliedBy(2);
             throw refused;
@@ -131,10 +133,10 @@ public final class CibWatch implements AutoCloseable {
 
     private void follow(CibConnection connection) throws MalformedMessageException {
         CibCopy copy = read(connection);
-        Duration nap = FIRST_NAP;
+        Duration timeout = FIRST_NAP;
         while (!isClosed) {
-            Optional<Notification> notification = connection.next(nap);
-            if (nap.compareTo(LONGEST_NAP) < 0) nap = nap.plus(nap.dividedBy(30));
+            Optional<Notification> notification = connection.next(timeout);
+            if (timeout.compareTo(LONGEST_NAP) < 0) timeout = timeout.plus(timeout.dividedBy(30));
             if (notification.isEmpty()) continue;
             switch (copy.after(notification.get())) {
                 case Outcome.Updated(CibUpdate update) -> {
@@ -174,7 +176,7 @@ public final class CibWatch implements AutoCloseable {
         }
     }
 
-    /// The listener hears no more.
+    /// The listener is not called after this.
     @Override
     public synchronized void close() {
         isClosed = true;

@@ -1,6 +1,6 @@
-/// A copy of the live document that follows each change, as this host's CIB manager reports it.
+/// Keeps a live copy of the CIB by applying the changes that this host's CIB manager reports.
 ///
-/// Knows nothing of what the document says, and changes nothing.
+/// It neither interprets nor changes the CIB.
 @NullMarked
 package io.systole.pacemaker.watch;
 

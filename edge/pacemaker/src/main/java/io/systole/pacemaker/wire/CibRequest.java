@@ -2,26 +2,26 @@ package io.systole.pacemaker.wire;
 
 import io.systole.model.XmlText;
 
-/// What a client asks Pacemaker's CIB manager for. Each request has an answer.
+/// The XML requests that a client sends to Pacemaker's CIB manager. Each gets a response.
 public enum CibRequest {
-    /// The first thing that a client says.
+    /// The first request on a connection.
     REGISTER(
             """
             <cib_command t="cib" cib_op="register" cib_clientname="%s" cib_callopt="4096"/>\
             """),
 
-    /// The same from 3.0.1 on, where options cost two seconds and a failed assertion in the log.
+    /// The first request from Pacemaker 3.0.1 on, where options cost two seconds and a failed assertion in the log.
     REGISTER_WITHOUT_OPTIONS(
             """
             <cib_command t="cib" cib_op="register" cib_clientname="%s"/>\
             """),
-    /// From now on each change is reported.
+    /// Subscribes to a notification of each change.
     SUBSCRIBE(
             """
             <cib-callback cib_op="cib_notify" cib_notify_type="cib_diff_notify" cib_notify_activate="1"/>\
             """),
 
-    /// The whole document, from this host's copy.
+    /// Queries the whole CIB, from this host's copy.
     QUERY(
             """
             <cib_command t="cib" cib_op="cib_query" cib_callid="3" cib_callopt="4096"/>\

@@ -3,14 +3,14 @@ package io.systole.pacemaker.wire;
 import io.systole.model.PacemakerVersion;
 import java.util.Optional;
 
-/// How the 40 bytes before a text are laid out. An answer has the layout of its request.
+/// The two layouts of the 40-byte header of Pacemaker's IPC messages, by release. A reply has the layout of its request.
 ///
 /// | offset | until 3.0.0 | from 3.0.1 |
 /// |---|---|---|
 /// | 0, int32 | number of the message | the same; all parts of a message have the same |
 /// | 8, int32 | length of everything, with these 40 bytes | the same |
 /// | 16, int32 | error: 0 | the same |
-/// | 24, uint32 | length of the text when unpacked, with its zero byte | length of this part, with its zero byte |
+/// | 24, uint32 | length of the text when decompressed, with its zero byte | length of this part, with its zero byte |
 /// | 28, uint32 | length of the text if it is compressed, else 0 | flags |
 /// | 32 | flags, uint32 | version 1, uint8; at 34 the number of the part, uint16 |
 /// | 36 | version 1, uint8 | zeros |

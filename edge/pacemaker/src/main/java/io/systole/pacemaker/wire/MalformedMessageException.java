@@ -1,6 +1,6 @@
 package io.systole.pacemaker.wire;
 
-/// What has arrived is not laid out as Pacemaker's messages are.
+/// Thrown when received bytes are not a valid IPC message of Pacemaker.
 public final class MalformedMessageException extends Exception {
     private static final long serialVersionUID = 1;
 

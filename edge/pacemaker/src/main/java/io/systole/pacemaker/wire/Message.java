@@ -7,9 +7,9 @@ import io.systole.cib.xml.XmlTreeReader;
 import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;
 
-/// A whole text from another process, put together.
+/// A complete IPC message of Pacemaker, reassembled from its parts.
 ///
-/// @param number which a receipt repeats
+/// @param number the message's id, which a receipt repeats
 public record Message(int number, HeaderLayout layout, int flags, MessageText text) {
     public boolean wantsReceipt() {
         return MessageFlags.has(flags, MessageFlags.WANTS_RECEIPT);

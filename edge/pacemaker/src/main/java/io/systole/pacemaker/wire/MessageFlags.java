@@ -1,6 +1,6 @@
 package io.systole.pacemaker.wire;
 
-/// What a message says of itself, as bits.
+/// The flag bits in the header of Pacemaker's IPC messages.
 final class MessageFlags {
     /// The text is compressed by bzip2; only until 3.0.0.
     static final int COMPRESSED = 0x1;
@@ -8,7 +8,7 @@ final class MessageFlags {
     /// The client waits for a receipt before it continues.
     static final int WANTS_RECEIPT = 0x200;
 
-    /// An answer that the client has not been waiting for.
+    /// An event: a message that the client is not blocked on.
     static final int EVENT = 0x10000;
 
     /// One part of several; only from 3.0.1.

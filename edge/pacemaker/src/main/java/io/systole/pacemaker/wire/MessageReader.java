@@ -7,7 +7,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/// Puts together what one client sends. A message that comes in parts is complete with its last one.
+/// Decodes the IPC messages that arrive on one connection, in either of Pacemaker's header layouts, and reassembles multipart
+/// ones.
 public final class MessageReader {
     private final Limits limits;
 
@@ -15,7 +16,7 @@ public final class MessageReader {
     private int nextPart;
     private int numberOfParts;
 
-    /// The remaining parts of a refused message are dropped without a word.
+    /// The remaining parts of a refused message are dropped silently.
     private boolean isRefused;
 
     public MessageReader() {
@@ -29,7 +30,7 @@ public final class MessageReader {
     /// Takes the bytes of one message, or of one part of it.
     ///
     /// @return the message, unless parts of it are still to come
-    /// @throws MalformedMessageException if it is none; what had come of it is forgotten
+    /// @throws MalformedMessageException if the message is invalid; its earlier parts are discarded
     public Optional<Message> read(byte[] bytes) throws MalformedMessageException {
         if (bytes.length < HeaderLayout.HEADER)
             throw new MalformedMessageException(

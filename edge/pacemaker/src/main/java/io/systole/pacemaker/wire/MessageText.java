@@ -5,8 +5,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/// XML in UTF-8, without the zero byte at its end. What has come compressed stays so until it is read: a request may be
-/// outdated by then, and unpacked it is some twenty times as large.
+/// The body of an IPC message: XML in UTF-8, without the final zero byte. A compressed body stays compressed until it is read,
+/// because a request may be outdated by then, and decompressed it is some twenty times as large.
 public final class MessageText {
     private final byte[] bytes;
     private final int length;
@@ -22,7 +22,7 @@ public final class MessageText {
         return new MessageText(bytes, bytes.length, false);
     }
 
-    /// @param length of the text, as its message says
+    /// @param length the decompressed length according to the header
     static MessageText compressed(byte[] bytes, int length) {
         return new MessageText(bytes, length, true);
     }
@@ -51,12 +51,12 @@ public final class MessageText {
                 : new ByteArrayInputStream(bytes);
     }
 
-    /// For reading all of it: another core unpacks meanwhile.
+    /// Opens the text for reading all of it, while another thread decompresses ahead.
     InputStream openAhead() {
         return isCompressed ? new ReadAhead(this::open) : new ByteArrayInputStream(bytes);
     }
 
-    /// Ends before the zero byte, and only if length and checksum are right.
+    /// A decompressing stream that ends before the zero byte, and fails unless length and checksum are right.
     private static final class Unpacked extends InputStream {
         private final InputStream in;
         private int remaining;

@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Lays out texts for a client, compressed or in parts where its buffer asks for it.
+/// Encodes XML as IPC messages of Pacemaker. A text that exceeds the receiver's buffer is compressed or split, depending on the
+/// header layout.
 @SuppressWarnings("ByteBufferBackingArray") // each is allocated here
 public final class MessageWriter {
     private static final int ZERO_BYTE = 1;
@@ -20,12 +21,12 @@ public final class MessageWriter {
     /// From 3.0.1 on a client reads no more than this at once, however large its buffer is.
     private static final int LARGEST_PART = 128 * 1024;
 
-    /// As in the messages of Pacemaker's daemons.
+    /// The bzip2 block size, as in the messages of Pacemaker's daemons.
     private static final int BLOCK_SIZE = 4;
 
     private MessageWriter() {}
 
-    /// An answer that is sent to the client without waiting for it.
+    /// Encodes an event: a message that is sent to a client asynchronously.
     ///
     /// @param number     the same for all parts of one text, another one for the next text
     /// @param bufferSize how many bytes the client can take at once
@@ -33,13 +34,13 @@ public final class MessageWriter {
         return written(layout, number, MessageFlags.EVENT, text, bufferSize);
     }
 
-    /// A message to a service that answers by a response.
+    /// Encodes a request for which the client awaits a response.
     public static List<byte[]> requestWithReceipt(
             HeaderLayout layout, int number, String text, int bufferSize) {
         return written(layout, number, MessageFlags.WANTS_RECEIPT, text, bufferSize);
     }
 
-    /// A message to a service.
+    /// Encodes a request that needs no receipt.
     public static List<byte[]> request(
             HeaderLayout layout, int number, String text, int bufferSize) {
         return written(layout, number, 0, text, bufferSize);
@@ -54,7 +55,7 @@ public final class MessageWriter {
         };
     }
 
-    /// The receipt for a message whose sender waits for one.
+    /// Encodes the receipt for a message whose sender waits for one.
     public static byte[] receipt(Message message) {
         byte[] text = "<ack/>".getBytes(UTF_8);
         return switch (message.layout()) {
@@ -100,7 +101,7 @@ public final class MessageWriter {
         return message.put(HeaderLayout.HEADER, text).array();
     }
 
-    /// Zeros, but for what all layouts have in common.
+    /// Allocates a message, and fills in the header fields that both layouts share.
     private static ByteBuffer message(int number, int bodyLength) {
         int length = HeaderLayout.HEADER + bodyLength;
         return ByteBuffer.allocate(length)

@@ -4,14 +4,14 @@ import io.systole.cib.document.Element;
 import io.systole.cib.patch.Patch;
 import java.util.Optional;
 
-/// What the CIB manager reports about a change.
+/// An event that Pacemaker's CIB manager sends to subscribers, usually with the patch of a change.
 public sealed interface Notification {
     record Changed(Patch patch) implements Notification {}
 
-    /// A change that was refused, or something else: the document is as it was.
+    /// A refused change, or another kind of event: the CIB is unchanged.
     record Unrelated() implements Notification {}
 
-    /// Something may have changed.
+    /// The event has no readable patch, so the CIB may have changed.
     record Unreadable(String why) implements Notification {}
 
     static Notification read(Element root) {

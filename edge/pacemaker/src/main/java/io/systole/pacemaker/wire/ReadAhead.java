@@ -9,7 +9,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/// A stream that a thread of its own opens, reads a little ahead, and closes.
+/// An input stream whose source a background thread opens, reads a little ahead, and closes. It lets decompression overlap with
+/// parsing.
 final class ReadAhead extends InputStream {
     private static final int PIECE = 64 * 1024;
     private static final int PIECES = 16;

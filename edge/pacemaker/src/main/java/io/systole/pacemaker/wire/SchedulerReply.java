@@ -2,10 +2,10 @@ package io.systole.pacemaker.wire;
 
 import io.systole.model.XmlText;
 
-/// The transition graph, addressed to the controller that has asked for it.
+/// The scheduler daemon's reply to a request of Pacemaker's controller, with the transition graph.
 ///
 /// @param graph as XML
-/// @param input the path under which the request's document is saved
+/// @param input the path under which the request's CIB is saved
 public record SchedulerReply(SchedulerRequest request, String graph, String input) {
     public String toXml() {
         var text = new StringBuilder(graph.length() + 512).append("<response");

@@ -9,11 +9,11 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// What the controller wants to know: what is to be done in the cluster of this document?
+/// The request in which Pacemaker's controller sends the CIB to the scheduler, to get a transition graph.
 ///
-/// @param task       which the answer repeats
-/// @param type       which the answer repeats
-/// @param reference  by which the controller recognises the answer
+/// @param task       repeated in the reply
+/// @param type       repeated in the reply
+/// @param reference  the id by which the controller recognises the reply
 /// @param version    the feature set of the controller
 /// @param sender     which daemon gets the answer
 /// @param document   the whole CIB, configuration and status
@@ -26,23 +26,23 @@ public record SchedulerRequest(
         Element document) {
     private static final String CALCULATE = "pe_calc";
 
-    /// What became of a message.
+    /// The result of parsing a message.
     public sealed interface Reading {
         record Asked(SchedulerRequest question) implements Reading {}
 
-        /// No request for a scheduler: to be passed over.
+        /// Not a scheduler request; it is ignored.
         record Unrelated() implements Reading {}
 
         record Unreadable(String why) implements Reading {}
 
-        /// A request whose document Systole can't parse, though Pacemaker may.
+        /// A request whose CIB Systole can't parse, though Pacemaker may.
         ///
-        /// @param request with an empty document
+        /// @param request with an empty CIB
         record Unparsed(SchedulerRequest request, InputStream document, String why)
                 implements Reading {}
     }
 
-    /// Looks at the first tag only.
+    /// Returns whether the message is a scheduler request, judging by its first tag only.
     public static boolean isAsked(Message message) {
         return envelope(message).isPresent();
     }

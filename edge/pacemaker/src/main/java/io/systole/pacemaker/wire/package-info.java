@@ -1,7 +1,7 @@
-/// The messages between Pacemaker's controller and its scheduler daemon: bytes in, requests out; answers in, bytes out.
-/// And those of its CIB manager: requests, and what it reports about each change.
+/// Encodes and decodes Pacemaker's IPC messages: the controller's requests to the scheduler and their replies, and the requests
+/// and notifications of the CIB manager.
 ///
-/// Knows both layouts of messages that stock clusters use. Knows nothing of connections, nor of how a request is answered.
+/// It supports both header layouts of Pacemaker's releases. It neither opens connections nor computes replies.
 @NullMarked
 package io.systole.pacemaker.wire;
 

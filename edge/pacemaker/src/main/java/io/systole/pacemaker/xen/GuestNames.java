@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Names guests as the agent does: by the parameter `name`, else by their configuration file, else like the resource.
+/// Finds the domain name of a Xen VM as its resource agent does: the parameter `name`, else the name in its configuration file,
+/// else the resource id.
 public final class GuestNames {
     private static final Pattern NAME =
             Pattern.compile("(?m)^\\h*name\\h*=\\h*[\"']?([^\\s%\"']+)[\"']?$");

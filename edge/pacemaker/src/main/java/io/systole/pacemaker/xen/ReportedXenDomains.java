@@ -11,7 +11,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 
-/// What the hosts report about their domains. To be used by any thread, however often.
+/// Reads the hosts' reports of their Xen domains, and derives the leftovers of failed migrations. Thread-safe. The result is
+/// cached, so calls are cheap.
 public final class ReportedXenDomains {
     private final PacemakerTools tools;
     private final InstantSource clock;
@@ -40,7 +41,8 @@ public final class ReportedXenDomains {
         try {
             return XenReportFormat.read(tools.attribute(XenReportFormat.ATTRIBUTE), now);
         } catch (ToolException unknown) {
-            // No answer is no all-clear. `Cluster.failures` reports the error.
+            // Keep the last reports: a failed query is no all-clear. `Cluster.failures` has the
+            // error.
             return reported;
         }
     }

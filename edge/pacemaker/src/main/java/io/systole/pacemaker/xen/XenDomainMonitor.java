@@ -22,8 +22,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Publishes the domains that failed migrations left on this host and the paused guests, and removes the leftovers that are safe to
-/// remove. Not thread-safe.
+/// A task of `systoled` that publishes this host's paused Xen guests and the domains that failed migrations have left, and
+/// removes the leftovers where that is safe. Not thread-safe.
 public final class XenDomainMonitor {
     private final Xl xl;
     private final PacemakerTools tools;
@@ -50,20 +50,20 @@ public final class XenDomainMonitor {
         this.log = log;
     }
 
-    /// To be called every second while the document is up to date.
+    /// Call this every second while the CIB is up to date.
     public void update(NodeName thisHost) {
         Instant began = clock.instant();
         if (!schedule.isDue(document.get(), began)) {
             if (schedule.isIdle()) status.succeeded();
             return;
         }
-        var news = new ArrayList<String>();
+        var messages = new ArrayList<String>();
         List<XenDomainReport> all = List.of();
         try {
             all = look(thisHost);
-            for (XenDomainReport sighting : all)
-                if (thisHost.isSame(sighting.host().value()) && sighting.domain().isUnusual())
-                    news.addAll(handle(sighting, all));
+            for (XenDomainReport report : all)
+                if (thisHost.isSame(report.host().value()) && report.domain().isUnusual())
+                    messages.addAll(handle(report, all));
             status.succeeded();
         } catch (IOException failure) {
             status.failed(
@@ -76,14 +76,14 @@ public final class XenDomainMonitor {
                             .formatted(failure.getMessage()),
                     "Check `systemctl status pacemaker`.");
         }
-        news.stream().filter(it -> !logged.contains(it)).distinct().forEach(log);
-        logged = news;
+        messages.stream().filter(it -> !logged.contains(it)).distinct().forEach(log);
+        logged = messages;
         schedule.looked(began, clock.instant(), all);
     }
 
-    /// @return what all hosts report now
+    /// @return the current reports of all hosts
     private List<XenDomainReport> look(NodeName thisHost) throws IOException, ToolException {
-        // In this order: an answer must be newer than what it answers.
+        // Read the others' reports first: this host's answer must be newer than they are.
         Map<String, String> texts = tools.attribute(XenReportFormat.ATTRIBUTE);
         List<XenDomainReport> received = XenReportFormat.read(texts, clock.instant());
         List<XenDomainReport> own = sightings(thisHost, received);
@@ -103,7 +103,7 @@ public final class XenDomainMonitor {
         if (received.isEmpty() && domains.stream().noneMatch(XenDomain::isUnusual))
             return List.of();
         var resources = GuestNames.on(thisHost, new XenResources(after, clock.instant()));
-        // What is first seen during a migration belongs to it.
+        // A domain that is first seen during a migration belongs to it, and is not reported.
         return XenDomainFilter.of(thisHost, received, domains, resources, run).stream()
                 .filter(it ->
                         received.contains(it)
@@ -112,7 +112,7 @@ public final class XenDomainMonitor {
                 .toList();
     }
 
-    /// @return what is to be logged
+    /// @return the lines to log
     private List<String> handle(XenDomainReport own, List<XenDomainReport> all) {
         var cluster = new XenResources(document.get(), clock.instant());
         if (own.domain().isCopy()

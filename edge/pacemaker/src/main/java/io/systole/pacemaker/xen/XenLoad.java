@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Reads the counters of a Xen host and its guests. Xen does not report how long a guest has waited for a core.
+/// Reads the CPU and memory counters of a Xen host and its guests from `xl`. Xen does not report how long a guest has waited for
+/// a core.
 public final class XenLoad {
     private static final Pattern ROW =
             Pattern.compile("(?m)^(\\S+) +(\\d{1,9}) +(\\d{1,12}) +\\d+ +\\S{6} +(\\d+\\.\\d+)$");
@@ -38,7 +39,7 @@ public final class XenLoad {
                             Double.parseDouble(row.group(4)), Long.parseLong(row.group(3)));
             String resource = resources.get(row.group(1));
             if (resource != null) vms.put(resource, counter);
-            // A guest that is on its way counts on its other host.
+            // A migrating guest counts on its other host.
             else if (XenDomain.guest(row.group(1)).equals(row.group(1))) {
                 otherSeconds += counter.cpuSeconds();
                 otherMemory +=

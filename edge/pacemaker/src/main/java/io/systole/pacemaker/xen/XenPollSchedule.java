@@ -7,14 +7,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// When to ask about Xen's domains: often after a failed migration and while the answers change, else seldom; never without Xen.
+/// Decides when Xen's domains are polled next: often after a failed migration and while the results change, otherwise seldom, and
+/// never in a cluster without Xen.
 final class XenPollSchedule {
     private static final Duration ALERT = Duration.ofMinutes(1);
     private static final Duration WHILE_ALERT = Duration.ofSeconds(1);
     private static final Duration WHILE_TROUBLE_LASTS = Duration.ofSeconds(10);
     private static final Duration AT_REST = Duration.ofMinutes(1);
 
-    /// On a slow host a pause is so many times as long as a look.
+    /// The pause is at least this many times as long as the last poll, to spare a slow host.
     private static final int RESTRAINT = 3;
 
     private Element seen = Element.of("cib");
@@ -36,7 +37,7 @@ final class XenPollSchedule {
         return !known.isEmpty() && since.compareTo(WHILE_TROUBLE_LASTS) >= 0;
     }
 
-    /// There is nothing to look for.
+    /// Returns whether there is nothing to poll for.
     boolean isIdle() {
         return !hasXen && known.isEmpty();
     }

@@ -16,46 +16,47 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The sightings of a host in a private node attribute: `1798171200 vm1 vm1--incoming 7 PAUSED false 5f3a-in-7,…`.
+/// Formats and parses a host's [XenDomainReport]s as a private node attribute:
+/// `1798171200 vm1 vm1--incoming 7 PAUSED false 5f3a-in-7,…`.
 final class XenReportFormat {
     static final String ATTRIBUTE = "systole-xen";
 
-    /// The attribute outlives a `systoled` that has ended.
+    /// Reports expire, because the attribute outlives a `systoled` that has ended.
     private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
     private static final int BEFORE_MARKS = 6;
 
     private XenReportFormat() {}
 
-    /// The same within a minute.
-    static String write(List<XenDomainReport> sightings, Instant now) {
+    /// The time is rounded down, so that equal reports give the same text within a minute.
+    static String write(List<XenDomainReport> reports, Instant now) {
         long time = now.truncatedTo(ChronoUnit.MINUTES).getEpochSecond();
-        return sightings.stream()
+        return reports.stream()
                 .map(it -> time + " " + write(it))
                 .collect(Collectors.joining(","));
     }
 
-    private static String write(XenDomainReport sighting) {
-        XenDomain domain = sighting.domain();
+    private static String write(XenDomainReport report) {
+        XenDomain domain = report.domain();
         return "%s %s %s %s %s %s"
                 .formatted(
-                        sighting.resource(),
+                        report.resource(),
                         URLEncoder.encode(domain.name(), UTF_8),
                         domain.id(),
                         domain.state(),
                         domain.isSent(),
-                        String.join(" ", sighting.marks()))
+                        String.join(" ", report.marks()))
                 .strip();
     }
 
-    /// What isn't understood is left out: another version may have written it.
+    /// Skips entries in an unknown format, which another version may have written.
     static List<XenDomainReport> read(Map<String, String> byHost, Instant now) {
-        var sightings = new ArrayList<XenDomainReport>();
+        var reports = new ArrayList<XenDomainReport>();
         byHost.forEach((host, text) -> {
             for (String each : text.split(",", -1))
-                read(new NodeName(host), List.of(each.split(" ")), now).ifPresent(sightings::add);
+                read(new NodeName(host), List.of(each.split(" ")), now).ifPresent(reports::add);
         });
-        return sightings;
+        return reports;
     }
 
     private static Optional<XenDomainReport> read(NodeName host, List<String> words, Instant now) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Xen's command. Only root may use it, so the script `xen-domains` of the package runs it for us.
+/// Lists and destroys Xen domains with `xl`. Only root may run it, so the calls go through the packaged script `xen-domains`.
 public final class Xl {
     private static final String SOCKET = "/run/systole-xen.sock";
     private static final Pattern ROW =
@@ -29,13 +29,13 @@ public final class Xl {
         String[] parts = script.run("xl", "list").split("(?m)^--$", -1);
         if (parts.length != 3 || !ROW.matcher(parts[1]).find())
             throw new IOException("`xl list` answers in an unknown form");
-        // Without the id of each process, which could be taken for that of a domain.
+        // Drop the process ids, which could be taken for domain ids.
         List<String> sent =
                 List.of((parts[0] + parts[2]).replaceAll("(?m)^(\\d+ |ok$)", "").split("\\s+"));
         return ROW.matcher(parts[1]).results().map(row -> domain(row, sent)).toList();
     }
 
-    /// @param sent the words in the command lines of all senders
+    /// @param sent the words in the command lines of all `xl` processes that send or save a domain
     private static XenDomain domain(MatchResult row, List<String> sent) {
         String name = row.group(1);
         String id = row.group(2);
@@ -51,12 +51,12 @@ public final class Xl {
         return flags.endsWith("ss-") ? State.SUSPENDED : State.ENDED;
     }
 
-    /// The output of `xl info` and `xl list`.
+    /// Returns the output of `xl info` and `xl list`.
     String load() throws IOException {
         return script.run("xl", "load");
     }
 
-    /// By its id: a retry may have given the name to another domain.
+    /// Destroys a domain by its id, because a retried migration may have given its name to another domain.
     void destroy(XenDomain leftover) throws IOException {
         script.run("xl", "destroy " + leftover.id() + " " + leftover.name());
     }

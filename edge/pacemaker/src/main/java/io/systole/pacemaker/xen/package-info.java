@@ -1,4 +1,5 @@
-/// Looks at the domains of Xen on this host, tells the other hosts what is wrong with them, and removes leftovers.
+/// Monitors the Xen domains of this host, reports unusual ones to the other hosts, and removes the leftovers of failed
+/// migrations.
 @NullMarked
 package io.systole.pacemaker.xen;
 
