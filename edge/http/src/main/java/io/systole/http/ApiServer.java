@@ -52,7 +52,8 @@ public final class ApiServer implements AutoCloseable {
         var questions = new QueryExecutor();
         var users =
                 new Users((user, password) ->
-                        authenticator.withPassword(user, password)
+                        authenticator
+                                .withPassword(user, password)
                                 .map(role -> CallerIdentifier.user(user, role)));
         List<Route> routes =
                 Api.routes(

@@ -145,7 +145,8 @@ final class HostOperations {
                         && result.status() != ExecutionStatus.PENDING
                         && !step.operation().equals(Task.NOTIFY)
                         && !(succeeded && step.intervalMillis() > 0);
-        if (isKept) hosts.apply(node.name()).memory().rememberResult(name(step), entries, succeeded);
+        if (isKept)
+            hosts.apply(node.name()).memory().rememberResult(name(step), entries, succeeded);
     }
 
     /// Replaces the histories of a host by what its controller remembers. Pending operations and cancelled monitors

@@ -94,9 +94,7 @@ final class SimulatedDaemons {
             if (!host.isUp()) continue;
             boots.put(host.name().value(), Integer.toString(host.boots()));
             List<PrecheckResult> found =
-                    vms.stream()
-                            .flatMap(vm -> agents.check(vm, host.name()).stream())
-                            .toList();
+                    vms.stream().flatMap(vm -> agents.check(vm, host.name()).stream()).toList();
             if (!found.isEmpty()) results.put(host.name(), found);
         }
         return new HostPrechecks(

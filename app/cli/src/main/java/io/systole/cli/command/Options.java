@@ -118,7 +118,8 @@ public final class Options {
         }
 
         /// Declares an option whose value may be omitted; it is then `fallback`.
-        public <T> Value<T> value(Class<T> type, String fallback, String label, String description) {
+        public <T> Value<T> value(
+                Class<T> type, String fallback, String label, String description) {
             option.arity("0..1").fallbackValue(fallback);
             return value(type, label, description);
         }

@@ -73,7 +73,9 @@ public record CaseDirectory(Path path) {
     }
 
     private static Path file(Path directory, RecordedCase testCase, RecordedText kind) {
-        return directory.resolve(kind.extension()).resolve(testCase.name() + "." + kind.extension());
+        return directory
+                .resolve(kind.extension())
+                .resolve(testCase.name() + "." + kind.extension());
     }
 
     /// Saves the outputs of a case in a directory of the same layout, and deletes the files of outputs that are absent.

@@ -105,9 +105,7 @@ public final class Conformance extends Command {
         out().println(
                         "%-10s %12d %12d"
                                 .formatted(
-                                        "all",
-                                        passed,
-                                        count(results, CaseResult::passesStrictly)));
+                                        "all", passed, count(results, CaseResult::passesStrictly)));
         if (list.isGiven() || !dir.hasList())
             results.stream()
                     .filter(result -> !result.passes())
@@ -127,7 +125,8 @@ public final class Conformance extends Command {
         dir.recordedTime(testCase)
                 .filter(time -> !testCase.arguments().contains(time))
                 .map(time ->
-                        "  recorded at a fixed time; add -t '%s=%s'".formatted(testCase.name(), time))
+                        "  recorded at a fixed time; add -t '%s=%s'"
+                                .formatted(testCase.name(), time))
                 .ifPresent(out()::println);
     }
 

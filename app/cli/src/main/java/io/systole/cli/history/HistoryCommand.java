@@ -63,7 +63,9 @@ public final class HistoryCommand extends ClusterCommand {
         Instant from = TimeArgument.past(since.given().orElse(USUAL_TIME), decisions.now(), zone);
         ExplainedHistory history =
                 decisions.about(
-                        name.given().map(it -> concerning(it, decisions.document())).orElse(Set.of()),
+                        name.given()
+                                .map(it -> concerning(it, decisions.document()))
+                                .orElse(Set.of()),
                         from,
                         HistoryOptions.fencings(decisions, this));
         boolean isEmpty =

@@ -191,8 +191,7 @@ record ReviewSentences(ZoneId zone) {
         String who = root.equals(it.resource()) ? "it" : root;
         return switch (outcome.verdict()) {
             case GOES_ON ->
-                    outcome
-                            .assumption()
+                    outcome.assumption()
                             .map(assumed -> goesOn(assumed, who))
                             .orElse("keeps running");
             case HELD -> "keeps running: " + who + " is not moved";
@@ -225,7 +224,8 @@ record ReviewSentences(ZoneId zone) {
 
     static List<String> flaws(List<InputProblem> problems) {
         var lines =
-                new ArrayList<>(problems.stream().limit(MOST_FLAWS).map(InputProblem::text).toList());
+                new ArrayList<>(
+                        problems.stream().limit(MOST_FLAWS).map(InputProblem::text).toList());
         if (problems.size() > MOST_FLAWS)
             lines.add("And %d more of this kind.".formatted(problems.size() - MOST_FLAWS));
         return lines;

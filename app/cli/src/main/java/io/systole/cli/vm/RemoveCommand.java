@@ -40,8 +40,7 @@ final class RemoveCommand extends ClusterCommand {
         OperatedCluster cluster = connect();
         var vms = new ArrayList<>(cluster.snapshot().observe().configured().machines());
         String name = vm.given().orElseThrow();
-        if (!vms.contains(name)
-                && ResourceRelease.resources(cluster.document()).contains(name)) {
+        if (!vms.contains(name) && ResourceRelease.resources(cluster.document()).contains(name)) {
             if (stop.isGiven())
                 err().println(
                                 "Warning: %s has left the cluster already, so --stop has no effect."

@@ -12,7 +12,10 @@ public final class TreeEdit {
 
     /// Changes the first matching child. If there is none, `fallback` is changed and added at the end.
     public static Element child(
-            Element parent, Predicate<Element> which, Element fallback, UnaryOperator<Element> change) {
+            Element parent,
+            Predicate<Element> which,
+            Element fallback,
+            UnaryOperator<Element> change) {
         Optional<Element> found = parent.children().stream().filter(which).findFirst();
         return found.isPresent()
                 ? parent.replacing(found.get(), change.apply(found.get()))
@@ -20,7 +23,8 @@ public final class TreeEdit {
     }
 
     /// Like [#child], for the child with the element name and id of `fallback`.
-    public static Element childWithId(Element parent, Element fallback, UnaryOperator<Element> change) {
+    public static Element childWithId(
+            Element parent, Element fallback, UnaryOperator<Element> change) {
         return child(
                 parent,
                 child -> child.is(fallback.name()) && child.id().equals(fallback.id()),

@@ -164,7 +164,8 @@ final class BalancePlanner {
         if (!simulation.impact().outages().isEmpty()
                 || simulation.failsCheck()
                 || simulation.impact().live().size() != moves.size()
-                || !moves.stream().allMatch(it -> simulation.migrates(it.resource(), it.to().host())))
+                || !moves.stream()
+                        .allMatch(it -> simulation.migrates(it.resource(), it.to().host())))
             return Optional.empty();
         ClusterView next = simulation.afterwards();
         return next.isSettled() && isAsProtected(next, simulation.impact().live())
@@ -259,8 +260,10 @@ final class BalancePlanner {
         String vm = move.vm().resource();
         String movable = movable(vm);
         MoveSimulation simulation = trial(Map.of(movable, move.target()));
-        if (!simulation.impact().outages().isEmpty()) return reject(move, BalanceObstacle.INTERRUPTS);
-        if (!simulation.migrates(vm, move.target())) return reject(move, BalanceObstacle.NOT_ALLOWED);
+        if (!simulation.impact().outages().isEmpty())
+            return reject(move, BalanceObstacle.INTERRUPTS);
+        if (!simulation.migrates(vm, move.target()))
+            return reject(move, BalanceObstacle.NOT_ALLOWED);
         if (simulation.failsCheck()) return reject(move, BalanceObstacle.FAILS_CHECK);
         List<ResourceImpact.Live> live = simulation.impact().live();
         List<ClusterLoad.Move> all =

@@ -201,8 +201,7 @@ final class VmDiagnostic {
                                     + others(ineffective),
                             command(ineffective, "on-change", "restart")));
         List<String> undecided =
-                those(vm ->
-                        setting(vm, "on-change").isEmpty() && !overwritesDefinition(vm));
+                those(vm -> setting(vm, "on-change").isEmpty() && !overwritesDefinition(vm));
         if (!undecided.isEmpty())
             found.accept(
                     Finding.advice(
@@ -216,8 +215,8 @@ final class VmDiagnostic {
     private static boolean overwritesDefinition(PrimitiveDefinition vm) {
         return vm.instanceAttributes().stream()
                 .flatMap(block -> block.pairs().stream())
-                .anyMatch(pair ->
-                        vm.agent().overwritesDefinition(Map.of(pair.name(), pair.value())));
+                .anyMatch(
+                        pair -> vm.agent().overwritesDefinition(Map.of(pair.name(), pair.value())));
     }
 
     private void migrationChecks(Consumer<Finding> found) {
@@ -293,8 +292,7 @@ final class VmDiagnostic {
                                 "The cluster only observes %s (is-managed=false)."
                                         .formatted(vm.id()),
                                 "It is not started again when it fails.",
-                                cluster.checked(
-                                        it -> it.meta(vm.id(), "is-managed", "true"))));
+                                cluster.checked(it -> it.meta(vm.id(), "is-managed", "true"))));
     }
 
     private NextStep command(List<String> resources, String name, String value) {
@@ -323,16 +321,14 @@ final class VmDiagnostic {
                         .map(Interval::toDuration)
                         .orElse(USUAL_LIMIT);
         if (took.multipliedBy(3).compareTo(limit.multipliedBy(2)) <= 0) return;
-        String id =
-                operation.map(it -> it.attribute("id", "")).orElse(vm.id() + "-migrate_to");
+        String id = operation.map(it -> it.attribute("id", "")).orElse(vm.id() + "-migrate_to");
         found.accept(
                 Finding.warning(
                         "The last live migration of %s took %d s, and its timeout is %d s."
                                 .formatted(vm.id(), took.toSeconds(), limit.toSeconds()),
                         "Pacemaker's own scheduler stops a VM that has not migrated in time. With the policy continuity, Systole extends the timeout itself.",
                         cluster.checked(it ->
-                                it.timeout(
-                                        vm.id(), Task.MIGRATE_TO, id, took.multipliedBy(4)))));
+                                it.timeout(vm.id(), Task.MIGRATE_TO, id, took.multipliedBy(4)))));
     }
 
     private Duration lastMigration(String vm) {

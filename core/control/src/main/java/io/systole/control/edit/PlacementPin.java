@@ -110,8 +110,7 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
                 .map(constraint -> constraint.attribute("rsc", ""))
                 .filter(resource ->
                         of(document, resource, now).stream()
-                                .anyMatch(pin ->
-                                        pin.kind() == Kind.PIN && pin.host().equals(host)))
+                                .anyMatch(pin -> pin.kind() == Kind.PIN && pin.host().equals(host)))
                 .toList();
     }
 

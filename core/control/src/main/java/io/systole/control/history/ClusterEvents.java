@@ -44,7 +44,9 @@ public final class ClusterEvents {
             boolean isDrained = Drain.isOn(document, host);
             if (isDrained != Drain.isOn(last, host))
                 events.add(
-                        isDrained ? new ClusterEvent.DrainBegan(host) : new ClusterEvent.DrainEnded(host));
+                        isDrained
+                                ? new ClusterEvent.DrainBegan(host)
+                                : new ClusterEvent.DrainEnded(host));
         }
 
         Map<String, MigrationReport> reports = MigrationReport.all(document);

@@ -54,7 +54,9 @@ final class DecisionDraft {
                 movements.addAll(
                         Movements.of(
                                 resource,
-                                ofResource.values().stream().map(it -> it.with(reports)).toList())));
+                                ofResource.values().stream()
+                                        .map(it -> it.with(reports))
+                                        .toList())));
         // A clone has no downtime, because its other instances keep running.
         if (!downs.isEmpty())
             downs.keySet().retainAll(CibReader.understand(decision.before()).resources().single());

@@ -145,9 +145,7 @@ public final class StatusTable {
 
     private String machinesOn(NodeName host) {
         long count =
-                machines.stream()
-                        .filter(vm -> vm.host().filter(host::equals).isPresent())
-                        .count();
+                machines.stream().filter(vm -> vm.host().filter(host::equals).isPresent()).count();
         return count == 0 ? "" : " · " + count + (count == 1 ? " VM" : " VMs");
     }
 
@@ -227,9 +225,7 @@ public final class StatusTable {
             case MIGRATING ->
                     ink.busy("migrating" + target(vm))
                             + share(vm)
-                            + vm.details().stream()
-                                    .map(", "::concat)
-                                    .collect(Collectors.joining());
+                            + vm.details().stream().map(", "::concat).collect(Collectors.joining());
             case UNHEALTHY -> ink.bad("unhealthy");
             case STARTING -> ink.busy("starting");
             case STOPPING -> ink.bad("stopping");

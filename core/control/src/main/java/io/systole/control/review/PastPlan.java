@@ -102,7 +102,11 @@ final class PastPlan {
                 && Scheduler.policyOf(original.cib(), input.at())
                         .equals(Optional.of(Policy.CONTINUITY))) {
             var schedule =
-                    new Schedule.Input(original.cib(), original.now(), Policy.CONTINUITY, original.isLive())
+                    new Schedule.Input(
+                                    original.cib(),
+                                    original.now(),
+                                    Policy.CONTINUITY,
+                                    original.isLive())
                             .schedule();
             underContinuity = new Made(schedule, schedule.impact(), made().trial());
         }

@@ -44,7 +44,8 @@ public final class ReviewBuilder {
         later.ifPresent(it -> follow(it, false));
         var all = new ArrayList<>(ended);
         trails.values()
-                .forEach(tracker -> tracker.open().or(() -> tracker.plannedBy(last)).ifPresent(all::add));
+                .forEach(tracker ->
+                        tracker.open().or(() -> tracker.plannedBy(last)).ifPresent(all::add));
         all.sort(
                 Comparator.comparing(PastInterruption::began)
                         .thenComparing(PastInterruption::resource, NaturalOrder.INSTANCE));

@@ -115,7 +115,8 @@ public final class CibMasking {
                             if (original != null
                                     && (value.equals(mask.group())
                                             || value.equals(
-                                                    Secrets.withMaskedParts(original, mask.group()))))
+                                                    Secrets.withMaskedParts(
+                                                            original, mask.group()))))
                                 return original;
                             unknown.add(place.id());
                             return value;

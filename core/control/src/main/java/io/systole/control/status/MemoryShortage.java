@@ -28,8 +28,7 @@ public record MemoryShortage(NodeName host, long wanted, long free) {
         if (isPrevented(cluster) || !isKnown(hosts, vms)) return List.of();
         var used = new HashMap<NodeName, Long>();
         for (PlacedResource vm : vms)
-            vm.host()
-                    .ifPresent(host -> used.merge(host, vm.memory().orElse(0), Long::sum));
+            vm.host().ifPresent(host -> used.merge(host, vm.memory().orElse(0), Long::sum));
         var shortages = new ArrayList<MemoryShortage>();
         for (HostStatus host : hosts) {
             long wanted = used.getOrDefault(host.name(), 0L);

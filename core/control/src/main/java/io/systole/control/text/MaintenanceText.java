@@ -86,7 +86,8 @@ public final class MaintenanceText {
                 (options.reboots() && !options.hasCommand())
                         || MaintenanceRun.remarks(cluster, current.orElseThrow()).stream()
                                 .anyMatch(it -> it != Remark.ABORTED || !options.hasCommand());
-        var resumed = new RunOptions(options.reboots(), options.hasWork() || !options.reboots(), false);
+        var resumed =
+                new RunOptions(options.reboots(), options.hasWork() || !options.reboots(), false);
         return current.filter(_ -> isWaiting)
                 .map(host ->
                         "To do the work on %s: %s%s".formatted(host, resumed.resumption(), skip));

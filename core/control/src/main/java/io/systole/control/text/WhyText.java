@@ -103,8 +103,7 @@ public final class WhyText {
     private static String render(NodeRating rating, OperatorReasonText words) {
         var text = new StringBuilder("score ").append(rating.score());
         if (rating.chosen()) text.append(", chosen");
-        String weights =
-                rating.weights().stream().map(ScorePart::describe).collect(joining(", "));
+        String weights = rating.weights().stream().map(ScorePart::describe).collect(joining(", "));
         if (!weights.isEmpty()) text.append(" (").append(weights).append(')');
 
         // A ban that is listed among the weights needs no sentence, and makes any comparison

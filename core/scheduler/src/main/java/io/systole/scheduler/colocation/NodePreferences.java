@@ -104,7 +104,12 @@ final class NodePreferences {
         for (Location location : constraints.locations(group)) {
             if (!location.appliesTo(placements.nextRole(source))) continue;
             for (Location.Wish nodeScore : location.wishes())
-                all.add(nodeScore.node(), Score.ZERO, nodeScore.score(), Cause.LOCATION, location.id());
+                all.add(
+                        nodeScore.node(),
+                        Score.ZERO,
+                        nodeScore.score(),
+                        Cause.LOCATION,
+                        location.id());
         }
         return all;
     }

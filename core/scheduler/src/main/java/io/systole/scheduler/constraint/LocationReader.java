@@ -193,7 +193,8 @@ final class LocationReader {
                 !definition.id().startsWith(RequestedLocation.PREFER)
                         && !definition.id().startsWith(RequestedLocation.BAN)
                         && definition.rules().stream().allMatch(LocationReader::onlyNamesNodes);
-        found.accept(new Location(definition.id(), resource, role, discovery, nodeScores, isStanding));
+        found.accept(
+                new Location(definition.id(), resource, role, discovery, nodeScores, isStanding));
     }
 
     private static boolean onlyNamesNodes(Condition condition) {

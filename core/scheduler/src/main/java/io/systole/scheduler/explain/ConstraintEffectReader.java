@@ -105,7 +105,8 @@ record ConstraintEffectReader(DecidedPlan decided) {
         for (Location location : decided.index.all().locations()) {
             ConstraintEffects.Source source = origins.source(location.id());
             for (Location.Wish nodeScore : location.wishes())
-                if (nodeScore.score().isNegative() || source != ConstraintEffects.Source.ADMINISTRATOR)
+                if (nodeScore.score().isNegative()
+                        || source != ConstraintEffects.Source.ADMINISTRATOR)
                     found.add(
                             new ConstraintEffects.Located(
                                     location.id(),

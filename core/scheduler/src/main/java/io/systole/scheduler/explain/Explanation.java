@@ -157,7 +157,8 @@ public final class Explanation {
         String name = primitive.plainName();
         if (inconclusive.isPresent())
             causes.addFirst(
-                    inconclusive.get()
+                    inconclusive
+                            .get()
                             .rejection()
                             .<Reason>map(words -> new Reason.ChangeRejected(name, words))
                             .orElseGet(() -> new Reason.ChangeKept(name, false))

@@ -79,7 +79,8 @@ final class LocationOrigins {
                                         resource.plainName(),
                                         it.id(),
                                         it.wishes().stream()
-                                                .filter(nodeScore -> !nodeScore.score().isNegative())
+                                                .filter(nodeScore ->
+                                                        !nodeScore.score().isNegative())
                                                 .map(nodeScore -> nodeScore.node().name())
                                                 .toList())
                                 .end())
@@ -91,7 +92,8 @@ final class LocationOrigins {
         var found = new ArrayList<Cause>();
         for (Location location : index.locations(resource))
             if (location.wishes().stream()
-                            .noneMatch(nodeScore -> nodeScore.node() == node || nodeScore.score().isNegative())
+                            .noneMatch(nodeScore ->
+                                    nodeScore.node() == node || nodeScore.score().isNegative())
                     && index.definition(location.id()).orElse(null)
                             instanceof LocationDefinition written)
                 found.addAll(rule(written, node, false));

@@ -77,8 +77,7 @@ public final class FencingPlanner {
                 else shutdowns.add(shutdown);
             }
         }
-        if (dcDown.isPresent())
-            coordinatorLast(dcDown.get(), fencings, shutdowns);
+        if (dcDown.isPresent()) coordinatorLast(dcDown.get(), fencings, shutdowns);
     }
 
     /// Whether the node is to be evacuated before it is fenced, and a resource can't leave it yet.

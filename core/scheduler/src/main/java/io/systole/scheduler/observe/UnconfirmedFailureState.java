@@ -44,15 +44,19 @@ public sealed interface UnconfirmedFailureState {
         if (unconfirmed.isOpen()) {
             var failed =
                     new FailedOperation(
-                            unconfirmed.resource(), unconfirmed.node(), unconfirmed.failures().getLast(), false);
+                            unconfirmed.resource(),
+                            unconfirmed.node(),
+                            unconfirmed.failures().getLast(),
+                            false);
             return new Open(
                     resource, unconfirmed.node().name(), PrimitiveState.Failure.of(failed).words());
         }
         var failCounts = new TreeMap<String, Integer>();
-        unconfirmed.realFailCounts()
+        unconfirmed
+                .realFailCounts()
                 .forEach((name, real) -> {
-                    if (LenientParser.atLeast(unconfirmed.node().attribute(name).orElse("0"), 0) > real)
-                        failCounts.put(name, real);
+                    if (LenientParser.atLeast(unconfirmed.node().attribute(name).orElse("0"), 0)
+                            > real) failCounts.put(name, real);
                 });
         return new Refuted(
                 resource,

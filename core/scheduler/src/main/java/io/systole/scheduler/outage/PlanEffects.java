@@ -82,7 +82,8 @@ final class PlanEffects {
             if (action.is(Task.START) && !action.isPseudo()) startsAgain = true;
         }
         boolean anyGone = left.size() < activeNodes.size();
-        boolean keepsRunning = !left.isEmpty() && !startsAgain && !losesMigrationSource(resource, left);
+        boolean keepsRunning =
+                !left.isEmpty() && !startsAgain && !losesMigrationSource(resource, left);
         if (!anyGone || keepsRunning) return Optional.empty();
         Node from = situation.currentNode(resource).orElse(activeNodes.iterator().next());
         return Optional.of(

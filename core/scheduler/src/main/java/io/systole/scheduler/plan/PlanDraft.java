@@ -75,7 +75,8 @@ public final class PlanDraft {
         return orders;
     }
 
-    public Action obtain(Resource resource, TaskName task, Optional<Node> node, Necessity necessity) {
+    public Action obtain(
+            Resource resource, TaskName task, Optional<Node> node, Necessity necessity) {
         return obtain(resource, task, Interval.ONCE, node, necessity);
     }
 

@@ -42,7 +42,8 @@ public final class MonitorRetries {
         Optional<Action> clearing = clearing(planning, failure);
         for (UnconfirmedFailure.Monitor wanted : failure.monitors()) {
             Action monitor =
-                    draft.another(failure.resource(), Task.MONITOR, wanted.interval(), failure.node());
+                    draft.another(
+                            failure.resource(), Task.MONITOR, wanted.interval(), failure.node());
             monitor.setMeta(MonitorRetry.META, Integer.toString(wanted.note().code()));
             monitor.setMeta("op_target_rc", Integer.toString(wanted.expectedExitCode()));
             // While the failure is in the history, only a later success refutes it.

@@ -47,7 +47,8 @@ final class FailureCounts {
 
     /// Leaves the unconfirmed failure out of the counts.
     void discount(UnconfirmedFailure unconfirmed) {
-        unconfirmed.realFailCounts()
+        unconfirmed
+                .realFailCounts()
                 .forEach((name, count) ->
                         on(unconfirmed.node())
                                 .counts

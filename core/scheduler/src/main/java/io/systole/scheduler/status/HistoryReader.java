@@ -136,7 +136,8 @@ final class HistoryReader {
             UnconfirmedFailure unconfirmed, NodeConditionBuilder node, List<HistoryEntry> entries) {
         builder.alarms.add(unconfirmed);
         context.counts().discount(unconfirmed);
-        if (unconfirmed.isOpen()) builder.list(unconfirmed.resource(), node, unconfirmed.failures().getLast(), false);
+        if (unconfirmed.isOpen())
+            builder.list(unconfirmed.resource(), node, unconfirmed.failures().getLast(), false);
         var counted = new ArrayList<>(entries);
         counted.removeAll(unconfirmed.failures());
         if (!unconfirmed.needsSteps()) return counted;

@@ -50,7 +50,9 @@ public final class PlanVerifier {
         for (Copy copy : verifier.copies.all()) {
             for (Requirement need : requirements.of(copy.resource)) {
                 var used =
-                        need.anyOf().stream().flatMap(id -> verifier.copies.of(id).stream()).toList();
+                        need.anyOf().stream()
+                                .flatMap(id -> verifier.copies.of(id).stream())
+                                .toList();
                 verifier.keeps(copy, need, used);
                 verifier.startsWhenReady(copy, need, used);
                 verifier.arrivesWhenReady(copy, need, used);

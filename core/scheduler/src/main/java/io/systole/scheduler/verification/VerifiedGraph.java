@@ -29,7 +29,8 @@ public record VerifiedGraph(
             var violations = PlanVerifier.breaches(situation, constraints, graph);
             if (violations.isEmpty()) return new VerifiedGraph(graph, prevented, violations);
             var removal = new StepRemoval(situation, graph);
-            var avoidable = violations.stream().filter(it -> removal.isVoluntary(it.step())).toList();
+            var avoidable =
+                    violations.stream().filter(it -> removal.isVoluntary(it.step())).toList();
             if (avoidable.isEmpty()) return new VerifiedGraph(graph, prevented, violations);
             prevented.addAll(avoidable);
             graph = removal.without(avoidable.stream().map(PlanViolation::step).toList());

@@ -15,12 +15,16 @@ import java.util.stream.Collectors;
 record ConstraintGuard(
         ConfiguredIds configured, ConstraintEffects original, List<Remedy> remedies) {
     boolean objects(ConstraintEffects simulated) {
-        return breaksColocation(simulated) || liftsOtherBan(simulated) || overridesProgram(simulated);
+        return breaksColocation(simulated)
+                || liftsOtherBan(simulated)
+                || overridesProgram(simulated);
     }
 
     private boolean liftsOtherBan(ConstraintEffects simulated) {
         Set<List<Object>> kept =
-                simulated.locations().stream().map(ConstraintGuard::key).collect(Collectors.toSet());
+                simulated.locations().stream()
+                        .map(ConstraintGuard::key)
+                        .collect(Collectors.toSet());
         return original.locations().stream()
                 .anyMatch(it -> !kept.contains(key(it)) && !mayLift(it));
     }

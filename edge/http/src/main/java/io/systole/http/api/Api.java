@@ -43,7 +43,8 @@ public final class Api {
         routes.addAll(new FencingRoutes(cluster, feed).routes());
         routes.addAll(new HistoryRoutes(feed, past, executor).routes());
 
-        routes.addAll(new ConfigurationRoutes(cluster, feed, executor, pastRoutes::document).routes());
+        routes.addAll(
+                new ConfigurationRoutes(cluster, feed, executor, pastRoutes::document).routes());
         routes.addAll(pastRoutes.routes());
         routes.add(
                 Route.getText(

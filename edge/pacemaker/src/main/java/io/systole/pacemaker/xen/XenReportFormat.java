@@ -31,9 +31,7 @@ final class XenReportFormat {
     /// The time is rounded down, so that equal reports give the same text within a minute.
     static String write(List<XenDomainReport> reports, Instant now) {
         long time = now.truncatedTo(ChronoUnit.MINUTES).getEpochSecond();
-        return reports.stream()
-                .map(it -> time + " " + write(it))
-                .collect(Collectors.joining(","));
+        return reports.stream().map(it -> time + " " + write(it)).collect(Collectors.joining(","));
     }
 
     private static String write(XenDomainReport report) {

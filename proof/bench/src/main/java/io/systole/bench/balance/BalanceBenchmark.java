@@ -52,7 +52,8 @@ public final class BalanceBenchmark {
     }
 
     static Result run(Workload workload, Strategy strategy) {
-        int[] places = IntStream.range(0, workload.vms()).map(vm -> vm % workload.hosts()).toArray();
+        int[] places =
+                IntStream.range(0, workload.vms()).map(vm -> vm % workload.hosts()).toArray();
         double needed = 0;
         double unserved = 0;
         double migrations = 0;
