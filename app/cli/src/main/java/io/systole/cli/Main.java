@@ -70,16 +70,16 @@ public final class Main implements Runnable {
 
     /// Runs the command that the arguments name, and returns its exit code.
     public static int run(String... given) {
-        String[] arguments = inOurWords(given);
+        String[] arguments = resolveAliases(given);
         int exitCode = commandLine(arguments).execute(arguments);
         if (!System.out.checkError()) return exitCode;
         System.err.println("systole: the output could not be written completely");
         return Failure.IO;
     }
 
-    private static String[] inOurWords(String... arguments) {
+    private static String[] resolveAliases(String... arguments) {
         if (arguments.length == 0) return arguments;
-        CommandAliases.ours(arguments[0])
+        CommandAliases.systoleCommand(arguments[0])
                 .ifPresent(
                         ours -> System.err.println(CommandAliases.explanation(arguments[0], ours)));
         return CommandAliases.translated(List.of(arguments)).toArray(String[]::new);

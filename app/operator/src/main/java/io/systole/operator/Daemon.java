@@ -80,7 +80,7 @@ final class Daemon {
         var balancer =
                 new Balancer(
                         cluster,
-                        thisHost::isCoordinator,
+                        thisHost::isDc,
                         clock,
                         tasks.task("balance", "The load is measured and balanced again."),
                         log);
@@ -104,7 +104,7 @@ final class Daemon {
             try {
                 return LiveCluster.connect(this::write);
             } catch (ToolException absent) {
-                connection.is(absent.getMessage());
+                connection.report(absent.getMessage());
             }
         }
     }
@@ -119,7 +119,7 @@ final class Daemon {
                                         LossDelay.notedIn(update.document(), delay),
                                         update.patch()))
                         .orElse(update));
-        if (isFullRead) missed.look();
+        if (isFullRead) missed.trigger();
     }
 
     private void serve(LiveCluster cluster) throws InterruptedException {
@@ -137,7 +137,7 @@ final class Daemon {
                         served, settings, state, ApiService.SOCKET, ApiService.PAUSE, tasks, log);
         self = Optional.of(service.start(new Peers(tools)));
         // This host's address can now be announced to the others.
-        missed.look();
+        missed.trigger();
     }
 
     /// By itself the serial collector frees old CIBs only when the heap has reached its limit.
@@ -150,8 +150,7 @@ final class Daemon {
     private PeriodicTask driveRequests(LiveCluster cluster) {
         String recovery = "Operator requests continue.";
         var driver =
-                new RequestDriver(
-                        cluster, thisHost::isCoordinator, clock, tasks.task("requests", recovery));
+                new RequestDriver(cluster, thisHost::isDc, clock, tasks.task("requests", recovery));
         var changes = new Semaphore(0);
         cluster.watch(_ -> changes.release());
         Pause untilChange =
@@ -174,10 +173,10 @@ final class Daemon {
     private boolean isConnected(LiveCluster cluster) {
         Optional<String> problem = cluster.problem();
         if (problem.isPresent())
-            connection.is(
+            connection.report(
                     "Nothing is heard of the cluster (%s). Is Pacemaker running?"
                             .formatted(problem.get()));
-        else connection.isOver("Connected to the cluster again.");
+        else connection.reportRecovery("Connected to the cluster again.");
         return problem.isEmpty();
     }
 }

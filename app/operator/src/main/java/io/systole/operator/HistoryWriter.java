@@ -50,7 +50,7 @@ final class HistoryWriter {
         Instant now = clock.instant();
         if (now.isBefore(nextAttempt)) return;
         // Until it has joined the cluster, Pacemaker knows only an old copy, from disk.
-        boolean isOld = CibValues.coordinator(update.document()).isEmpty();
+        boolean isOld = CibValues.dc(update.document()).isEmpty();
         try {
             if (journal == null) journal = new Journal(directory, kept);
             if (isOld) {

@@ -222,7 +222,7 @@ record HostTasks(
                     try {
                         tasks.publish(host, tools);
                     } catch (ToolException failure) {
-                        publication.is(
+                        publication.report(
                                 "`systole status` may not show this host's failures: "
                                         + failure.getMessage());
                     }

@@ -39,7 +39,7 @@ final class MissedHistory {
             Stream.of(2, 5, 10, 10, 15, 15, 30, 30, 60).map(Duration::ofSeconds).toList();
 
     /// A request to one host about one gap. It is not repeated once it has been answered.
-    private record Question(NodeName host, JournalGap gap) {}
+    private record GapRequest(NodeName host, JournalGap gap) {}
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
@@ -53,7 +53,7 @@ final class MissedHistory {
     private final Consumer<String> log;
     private final RecurringFailure failures;
     private final Semaphore occasions = new Semaphore(0);
-    private final Set<Question> answered = new HashSet<>();
+    private final Set<GapRequest> answered = new HashSet<>();
 
     /// @param directory the directory of this host's journal
     /// @param kept   how long the history is kept
@@ -76,7 +76,7 @@ final class MissedHistory {
     }
 
     /// Starts a new series of attempts. Call this when the daemon has just connected, or has missed something.
-    void look() {
+    void trigger() {
         occasions.release();
     }
 
@@ -105,14 +105,14 @@ final class MissedHistory {
         } catch (ToolException early) {
             // Before the last attempt, Pacemaker may just not be ready yet.
             if (isLast)
-                failures.is(
+                failures.report(
                         "The other hosts can't be asked for history that is missing here: "
                                 + early.getMessage());
         } catch (GeneralSecurityException unusable) {
-            failures.is(
+            failures.report(
                     "The certificate of this host can't be announced to the others: " + unusable);
         } catch (IOException broken) {
-            failures.is("The history in %s can't be read: %s".formatted(directory, broken));
+            failures.report("The history in %s can't be read: %s".formatted(directory, broken));
         }
     }
 
@@ -124,7 +124,7 @@ final class MissedHistory {
                             .atStartOfDay()
                             .toInstant(ZoneOffset.UTC);
             for (JournalGap gap : journal.unknownSince(oldest)) {
-                var request = new Question(host, gap);
+                var request = new GapRequest(host, gap);
                 if (answered.contains(request)) continue;
                 String path =
                         "/v1/journal?from=%s&until=%s".formatted(gap.earliest(), gap.latest());
@@ -137,7 +137,7 @@ final class MissedHistory {
             }
         } catch (IOException unreachable) {
             if (isLast)
-                failures.is(
+                failures.report(
                         "%s can't be asked for the history that is missing here: %s"
                                 .formatted(host, unreachable.getMessage()));
         }
@@ -146,7 +146,7 @@ final class MissedHistory {
     private void reportGaps() throws IOException {
         List<JournalGap> gaps = journal.gaps();
         if (!gaps.isEmpty())
-            failures.is(
+            failures.report(
                     "%s is unknown here, and no other host can be asked. That needs the setting 'listen' in %s on the other hosts."
                             .formatted(text(gaps.getLast()), Settings.FILE));
     }

@@ -17,7 +17,7 @@ record PeerAuthenticator(Authenticator users, Predicate<String> isProof) impleme
     }
 
     @Override
-    public Optional<UserRole> ofThisHost(String user) {
-        return user.equals(Peer.USER) ? Optional.of(UserRole.VIEWER) : users.ofThisHost(user);
+    public Optional<UserRole> roleOf(String user) {
+        return user.equals(Peer.USER) ? Optional.of(UserRole.VIEWER) : users.roleOf(user);
     }
 }

@@ -12,13 +12,13 @@ final class RecurringFailure {
         this.log = log;
     }
 
-    void is(String sentence) {
+    void report(String sentence) {
         if (reported.equals(Optional.of(sentence))) return;
         reported = Optional.of(sentence);
         log.accept(sentence);
     }
 
-    void isOver(String sentence) {
+    void reportRecovery(String sentence) {
         if (reported.isPresent()) log.accept(sentence);
         reported = Optional.empty();
     }

@@ -31,7 +31,7 @@ record RequestDriver(
 
     private ClusterReply takeStep() {
         Element document = cluster.document();
-        if (!isCoordinator.test(document) || !PendingChanges.isAwaited(document))
+        if (!isCoordinator.test(document) || !PendingChanges.hasUnfinishedRequests(document))
             return ClusterReply.ACCEPTED;
         var view =
                 ClusterView.of(

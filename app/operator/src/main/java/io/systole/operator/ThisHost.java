@@ -18,8 +18,8 @@ final class ThisHost {
         this.tools = tools;
     }
 
-    boolean isCoordinator(Element document) {
-        return CibValues.coordinator(document)
+    boolean isDc(Element document) {
+        return CibValues.dc(document)
                 .filter(coordinator ->
                         name().filter(it -> coordinator.isSame(it.value())).isPresent())
                 .isPresent();

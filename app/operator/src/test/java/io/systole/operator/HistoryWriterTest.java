@@ -49,7 +49,10 @@ class HistoryWriterTest {
         Files.createFile(directory);
         var history =
                 new HistoryWriter(
-                        directory, Journal.USUALLY_KEPT, () -> now, new FailingTasks(log::add));
+                        directory,
+                        Journal.DEFAULT_RETENTION,
+                        () -> now,
+                        new FailingTasks(log::add));
         for (int second = 0; second < 30; second++) {
             now = now.plusSeconds(1);
             history.write(update(second));
@@ -68,7 +71,7 @@ class HistoryWriterTest {
     void theOldCopyThatPacemakerStartsWithIsNotWritten() throws IOException {
         var history =
                 new HistoryWriter(
-                        state, Journal.USUALLY_KEPT, () -> now, new FailingTasks(log::add));
+                        state, Journal.DEFAULT_RETENTION, () -> now, new FailingTasks(log::add));
         history.write(update(7));
         now = now.plusSeconds(60);
         history.write(update(5, ""));

@@ -25,7 +25,7 @@ class MissedHistoryTest {
     /// This host was off for an hour.
     private void write() throws Exception {
         Instant noon = Instant.parse("2026-01-05T12:00:00Z");
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             for (int hour = 0; hour < 2; hour++) {
                 var document = Element.of("cib", "num_updates", Integer.toString(hour * 9));
                 journal.write(
@@ -47,12 +47,12 @@ class MissedHistoryTest {
         var missed =
                 new MissedHistory(
                         directory,
-                        Journal.USUALLY_KEPT,
+                        Journal.DEFAULT_RETENTION,
                         new ThisHost(alone),
                         new Peers(alone),
                         List.of(Duration.ZERO),
                         log::add);
-        missed.look();
+        missed.trigger();
         Thread asking =
                 Thread.ofVirtual()
                         .start(() -> {

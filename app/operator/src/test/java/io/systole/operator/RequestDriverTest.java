@@ -81,7 +81,8 @@ class RequestDriverTest {
         }
         settle();
         for (NodeName host : hosts) assertEquals(State.DONE, state(host));
-        assertFalse(PendingChanges.isAwaited(cluster.document()), "nothing is left behind");
+        assertFalse(
+                PendingChanges.hasUnfinishedRequests(cluster.document()), "nothing is left behind");
         assertTrue(log.isEmpty(), log::toString);
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// before that, and any scheduler would then fence the host with all its healthy resources. A host that has left the membership
 /// is not waited for.
 final class AbsentControllers {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private final Map<String, Instant> absentSince = new HashMap<>();
 
@@ -28,7 +28,7 @@ final class AbsentControllers {
                 continue;
             }
             Instant since = absentSince.computeIfAbsent(host, _ -> now);
-            if (now.isBefore(since.plus(PATIENCE))) awaited = Optional.of(host);
+            if (now.isBefore(since.plus(MAX_WAIT))) awaited = Optional.of(host);
         }
         return awaited;
     }

@@ -25,7 +25,7 @@ final class ConfigurationProblems {
     }
 
     static List<Problem> of(Element document) {
-        return CibValidator.check(CibValues.withStatus(document, Element.of("status")), NAME);
+        return CibValidator.validate(CibValues.withStatus(document, Element.of("status")), NAME);
     }
 
     /// Validates the configuration if it has changed, and returns the series of saved inputs that its problems call for.
@@ -36,7 +36,7 @@ final class ConfigurationProblems {
                         .toList();
         if (now.equals(version)) return series;
         version = now;
-        var novelty = CibReader.novelty(document, NAME);
+        var novelty = CibReader.newerVersionWarning(document, NAME);
         var worst =
                 of(document).stream()
                         .filter(problem -> !novelty.equals(Optional.of(problem)))

@@ -16,7 +16,7 @@ import java.util.Optional;
 /// daemons still have them, and so see no reason to write them again. A plan without them would move all that depends on
 /// `pingd` or on a promotion score.
 final class ErasedAttributes {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
     /// An attribute that each controller sets when it starts.
     private static final String ALWAYS_THERE = "#feature-set";
@@ -36,7 +36,7 @@ final class ErasedAttributes {
             String host = state.attribute("uname", "");
             if (!isErased(state)) {
                 erasedSince.remove(host);
-            } else if (now.isBefore(erasedSince.computeIfAbsent(host, _ -> now).plus(PATIENCE))) {
+            } else if (now.isBefore(erasedSince.computeIfAbsent(host, _ -> now).plus(MAX_WAIT))) {
                 awaited = Optional.of(host);
             }
         }
@@ -47,7 +47,7 @@ final class ErasedAttributes {
         return state.attribute("join", "").equals("member")
                 && AbsentControllers.isYes(state.attribute("crmd", ""))
                 && state.children("transient_attributes")
-                        .flatMap(Element::everything)
+                        .flatMap(Element::selfAndDescendants)
                         .noneMatch(pair -> pair.attribute("name", "").equals(ALWAYS_THERE));
     }
 }

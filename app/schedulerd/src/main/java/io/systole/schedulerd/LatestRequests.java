@@ -11,16 +11,16 @@ import java.util.concurrent.TimeUnit;
 /// new request at each change of the CIB, and drops the replies to older ones.
 final class LatestRequests {
     /// @param bufferSize how many bytes the client can take at once
-    record Asked(IpcConnection client, int bufferSize, Message message) {}
+    record PendingRequest(IpcConnection client, int bufferSize, Message message) {}
 
-    private final SequencedMap<IpcConnection, Asked> waiting = new LinkedHashMap<>();
+    private final SequencedMap<IpcConnection, PendingRequest> waiting = new LinkedHashMap<>();
 
-    synchronized void put(Asked asked) {
+    synchronized void put(PendingRequest asked) {
         waiting.put(asked.client(), asked);
         notifyAll();
     }
 
-    synchronized Asked take() throws InterruptedException {
+    synchronized PendingRequest take() throws InterruptedException {
         while (waiting.isEmpty()) wait();
         return waiting.pollFirstEntry().getValue();
     }
@@ -38,7 +38,7 @@ final class LatestRequests {
     }
 
     /// Returns whether the client has sent a newer request since this one was taken.
-    synchronized boolean isOutdated(Asked taken) {
+    synchronized boolean isOutdated(PendingRequest taken) {
         return waiting.containsKey(taken.client());
     }
 }

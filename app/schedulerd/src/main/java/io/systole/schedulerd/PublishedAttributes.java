@@ -35,7 +35,7 @@ record PublishedAttributes(NodeAttributes attributes) {
         for (HeldResource held : rest.stays())
             wanted.put(new Place(held.node().value(), PREFIX + held.resource()), held.describe());
         notice.ifPresent(it ->
-                CibValues.coordinator(document)
+                CibValues.dc(document)
                         .ifPresent(dc ->
                                 wanted.put(
                                         new Place(dc.value(), it.kind().attribute()),
@@ -67,7 +67,7 @@ record PublishedAttributes(NodeAttributes attributes) {
                 .flatMap(status -> status.children("node_state"))
                 .forEach(state ->
                         state.children("transient_attributes")
-                                .flatMap(Element::everything)
+                                .flatMap(Element::selfAndDescendants)
                                 .filter(pair -> pair.is("nvpair"))
                                 .filter(pair -> isOurs(pair.attribute("name", "")))
                                 .forEach(pair ->

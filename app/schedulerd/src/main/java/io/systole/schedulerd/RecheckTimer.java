@@ -43,7 +43,7 @@ final class RecheckTimer {
                         .isPresent();
         if (isOff)
             waiting =
-                    CibValues.coordinator(document)
+                    CibValues.dc(document)
                             .map(dc ->
                                     Thread.ofPlatform()
                                             .daemon()

@@ -50,7 +50,7 @@ final class RequestHandler {
     private static final int STACK = 64 * 1024 * 1024;
 
     /// How many failures in a row are retried under `continuity`: they may be transient, and the fallback would interrupt VMs.
-    private static final int PATIENT_FAILURES = 3;
+    private static final int RETRIES_BEFORE_FALLBACK = 3;
 
     /// Limits the quick rechecks after a fallback, because in some clusters Pacemaker's scheduler repeats the same plan forever.
     private static final int STOCK_RECHECKS = 10;
@@ -134,7 +134,7 @@ final class RequestHandler {
                     now,
                     new SchedulerNotice(Kind.UNREADABLE, refusals.getFirst().what()));
         String tooSlow = "a decision takes longer than " + limit.toSeconds() + " s";
-        if (!calculation.isDone()) return instead(request, now, tooSlow);
+        if (!calculation.isDone()) return fallBack(request, now, tooSlow);
         Future<DaemonDecision> decided = worker.submit(() -> calculate(request, now));
         calculation = decided;
         try {
@@ -143,7 +143,7 @@ final class RequestHandler {
             stockPlans = 0;
             return decision;
         } catch (TimeoutException tooLong) {
-            return instead(request, now, tooSlow);
+            return fallBack(request, now, tooSlow);
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause();
             return afterFailure(request, now, cause == null ? failed : cause);
@@ -172,7 +172,7 @@ final class RequestHandler {
     }
 
     /// Returns the graph for the [WarmUp]. It does the work of a decision, but nothing is counted, logged or remembered.
-    String rehearse(SchedulerRequest request) {
+    String dryRun(SchedulerRequest request) {
         Instant now = clock.instant();
         Cib cib = understand(request.document());
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
@@ -183,7 +183,7 @@ final class RequestHandler {
     }
 
     private Cib understand(Element document) {
-        return CibReader.understand(
+        return CibReader.fromTree(
                 document, installed.orElseGet(() -> CibReader.pacemakerOf(document)));
     }
 
@@ -195,7 +195,7 @@ final class RequestHandler {
         logAccepted(words(decision.accepted()));
         logPlanWarning(decision.schedule().warning());
         var explanation = decision.schedule().explanation();
-        var alarms = explanation.observation().alarms();
+        var alarms = explanation.observation().unconfirmedFailures();
         var summary = new ArrayList<>(explanation.summary().lines());
         for (UnconfirmedFailureState alarm : alarms)
             if (alarm instanceof UnconfirmedFailureState.Open open) summary.add(open.describe());
@@ -210,7 +210,8 @@ final class RequestHandler {
                 decision.graph().hasWork()
                         ? Optional.empty()
                         : Optional.of(
-                                new DaemonDecision.AtRest(decision.schedule().stays(), alarms)),
+                                new DaemonDecision.AtRest(
+                                        decision.schedule().heldResources(), alarms)),
                 words(decision.prevented()).map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
                 decision.graph()
                         .header("recheck-by")
@@ -248,8 +249,9 @@ final class RequestHandler {
     private DaemonDecision afterFailure(SchedulerRequest request, Instant now, Throwable failure) {
         failures++;
         String what = "Systole failed to decide (%s).".formatted(placeOf(failure));
-        boolean shouldRetry = failures <= PATIENT_FAILURES && asksForContinuity(request, now);
-        if (!shouldRetry) return instead(request, now, placeOf(failure));
+        boolean shouldRetry =
+                failures <= RETRIES_BEFORE_FALLBACK && asksForContinuity(request, now);
+        if (!shouldRetry) return fallBack(request, now, placeOf(failure));
         log.error(what + " No actions for now; retrying in 10 s.");
         return nothing(request.document(), now, Optional.empty());
     }
@@ -261,7 +263,7 @@ final class RequestHandler {
 
     private static boolean asksForContinuity(SchedulerRequest request, Instant now) {
         try {
-            Cib cib = CibReader.understand(request.document());
+            Cib cib = CibReader.fromTree(request.document());
             return Scheduler.policyOf(cib, now).filter(Policy.CONTINUITY::equals).isPresent();
         } catch (RuntimeException unreadable) {
             return false;
@@ -269,7 +271,7 @@ final class RequestHandler {
     }
 
     /// Falls back to Pacemaker's own scheduler.
-    private DaemonDecision instead(SchedulerRequest request, Instant now, String why) {
+    private DaemonDecision fallBack(SchedulerRequest request, Instant now, String why) {
         Element document = request.document();
         return byStock(
                 stock.decide(document), document, now, new SchedulerNotice(Kind.FAILING, why));
@@ -282,7 +284,8 @@ final class RequestHandler {
                     document, now, Optional.of(new SchedulerNotice(Kind.UNDECIDED, why.detail())));
         Element graph = answer.get().with("transition_id", Integer.toString(transition));
         boolean hasWork =
-                graph.everything().anyMatch(step -> step.is("rsc_op") || step.is("crm_event"));
+                graph.selfAndDescendants()
+                        .anyMatch(step -> step.is("rsc_op") || step.is("crm_event"));
         // The notice is published once the cluster is idle, which only another request shows.
         stockPlans = hasWork ? stockPlans + 1 : 0;
         Optional<Instant> again =

@@ -13,7 +13,7 @@ import io.systole.pacemaker.wire.MessageWriter;
 import io.systole.pacemaker.wire.SchedulerReply;
 import io.systole.pacemaker.wire.SchedulerRequest;
 import io.systole.scheduler.LiveScheduler;
-import io.systole.schedulerd.LatestRequests.Asked;
+import io.systole.schedulerd.LatestRequests.PendingRequest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -37,8 +37,8 @@ final class SchedulerDaemon {
 
     private final PacemakerLog log;
     private final Watchdog watchdog;
-    private final RequestHandler decider;
-    private final DecisionLog records;
+    private final RequestHandler handler;
+    private final DecisionLog decisionLog;
     private final PublishedAttributes published;
     private final IpcServer server;
     private final Map<IpcConnection, MessageReader> readers = new WeakHashMap<>();
@@ -68,12 +68,12 @@ final class SchedulerDaemon {
             PacemakerTools tools) {
         this.log = log;
         this.watchdog = new Watchdog(settings.stallLimit(), this::endAtOnce);
-        this.decider =
+        this.handler =
                 new RequestHandler(
                         settings, clock, log, scheduling, tools.installedVersion(), attributes);
-        this.warmUp = new WarmUp(settings.warmUps(), decider::rehearse, log);
+        this.warmUp = new WarmUp(settings.warmUps(), handler::dryRun, log);
         this.recheck = new RecheckTimer(tools, attributes, clock);
-        this.records = new DecisionLog(new InputArchive(settings.inputs()), log);
+        this.decisionLog = new DecisionLog(new InputArchive(settings.inputs()), log);
         this.published = new PublishedAttributes(attributes);
         this.server =
                 new IpcServer(
@@ -101,7 +101,7 @@ final class SchedulerDaemon {
         }
         recheck.cancel();
         if (failure != null) throw new IllegalStateException(failure);
-        records.close();
+        decisionLog.close();
         log.notice("Systole has shut down on request");
     }
 
@@ -130,8 +130,8 @@ final class SchedulerDaemon {
 
     private void handle(IpcConnection connection, Message message) {
         if (message.wantsReceipt()) connection.sendResponse(MessageWriter.receipt(message));
-        if (SchedulerRequest.isAsked(message))
-            requests.put(new Asked(connection, connection.bufferSize(), message));
+        if (SchedulerRequest.isRequest(message))
+            requests.put(new PendingRequest(connection, connection.bufferSize(), message));
         else if (SchedulerRequest.read(message)
                 instanceof SchedulerRequest.Reading.Unreadable(var why))
             log.warning("A scheduler request was ignored: " + why);
@@ -153,7 +153,7 @@ final class SchedulerDaemon {
     }
 
     private void answerNext() throws InterruptedException {
-        Asked asked = requests.take();
+        PendingRequest asked = requests.take();
         watchdog.watch(() -> decide(asked));
         uncollected++;
     }
@@ -166,34 +166,35 @@ final class SchedulerDaemon {
         if (requests.staysEmptyFor(UNTIL_SAVED)) System.gc();
     }
 
-    private void decide(Asked asked) {
+    private void decide(PendingRequest asked) {
         recheck.cancel();
         switch (SchedulerRequest.read(asked.message())) {
             case SchedulerRequest.Reading.Asked(var request) ->
-                    answer(asked, request, decider.decide(request));
+                    answer(asked, request, handler.decide(request));
             case SchedulerRequest.Reading.Unparsed it ->
-                    answer(asked, it.request(), decider.decide(it));
+                    answer(asked, it.request(), handler.decide(it));
             case SchedulerRequest.Reading.Unrelated _ -> {}
             case SchedulerRequest.Reading.Unreadable(var why) ->
                     log.warning("A scheduler request was ignored: " + why);
         }
     }
 
-    private void answer(Asked asked, SchedulerRequest request, DaemonDecision decision) {
+    private void answer(PendingRequest asked, SchedulerRequest request, DaemonDecision decision) {
         if (requests.isOutdated(asked) || Thread.currentThread().isInterrupted()) return;
         if (!deliver(asked, request, decision))
-            deliver(asked, request, decider.undeliverable(request));
+            deliver(asked, request, handler.undeliverable(request));
     }
 
     /// @return false if the answer is too large for the client
-    private boolean deliver(Asked asked, SchedulerRequest request, DaemonDecision decision) {
-        InputArchive.Slot slot = records.slotFor(request, decision);
+    private boolean deliver(
+            PendingRequest asked, SchedulerRequest request, DaemonDecision decision) {
+        InputArchive.Slot slot = decisionLog.slotFor(request, decision);
         String text = new SchedulerReply(request, decision.graph(), slot.path().toString()).toXml();
         var frames =
                 MessageWriter.event(asked.message().layout(), ++messages, text, asked.bufferSize());
         if (frames.getFirst().length > asked.bufferSize()) return false;
         server.sendEvents(asked.client(), frames);
-        records.keep(request, decision, slot);
+        decisionLog.keep(request, decision, slot);
         decision.atRest()
                 .ifPresent(rest -> published.publish(request.document(), rest, decision.notice()));
         decision.askAgain().ifPresent(when -> recheck.set(request.document(), when));

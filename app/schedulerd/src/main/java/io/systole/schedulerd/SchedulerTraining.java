@@ -15,7 +15,7 @@ import java.util.Optional;
 /// and is the self-test of `switch-scheduler try`.
 public final class SchedulerTraining {
     private static final int BUFFER_SIZE = 128 * 1024;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private SchedulerTraining() {}
 
@@ -48,7 +48,7 @@ public final class SchedulerTraining {
                         WarmUp.request(number),
                         number == 0 ? 0 : BUFFER_SIZE)
                 .forEach(client::send);
-        if (client.event(PATIENCE).isEmpty())
-            throw new IllegalStateException("no answer came within " + PATIENCE);
+        if (client.event(TIMEOUT).isEmpty())
+            throw new IllegalStateException("no answer came within " + TIMEOUT);
     }
 }

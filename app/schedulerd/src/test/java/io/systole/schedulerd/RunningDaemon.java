@@ -141,7 +141,7 @@ abstract class RunningDaemon {
 
     static List<String> operations(Element answer) {
         return graph(answer)
-                .everything()
+                .selfAndDescendants()
                 .filter(element -> element.is("action_set"))
                 .flatMap(set -> set.children().stream())
                 .map(step -> step.attribute("operation_key", ""))

@@ -40,7 +40,7 @@ class SchedulerDaemonTest extends RunningDaemon {
             assertTrue(operations(answer).contains("domU1_migrate_to_0"));
             assertTrue(
                     graph(answer)
-                            .everything()
+                            .selfAndDescendants()
                             .filter(element -> element.is("attributes"))
                             .allMatch(it ->
                                     it.attribute("crm_feature_set", "3.16.1").equals("3.16.1")),
@@ -202,7 +202,7 @@ class SchedulerDaemonTest extends RunningDaemon {
 
     @Test
     void stepsThatThePlanCheckLeavesOutAreLoggedOnceAndToldToAllHosts() throws Exception {
-        Cib atRest = CibReader.understand(founding("continuity"));
+        Cib atRest = CibReader.fromTree(founding("continuity"));
         RequestHandler.Scheduling harmful =
                 (cib, now, policy, transition, version) -> {
                     var planned = LiveScheduler.decide(cib, now, policy, transition, version);

@@ -25,7 +25,7 @@ class WarmUpTest {
                 new WarmUp(
                         WarmUp.DIFFERENT_REQUESTS,
                         request -> {
-                            var cib = CibReader.understand(request.document());
+                            var cib = CibReader.fromTree(request.document());
                             var policy = Scheduler.policyOf(cib, Instant.now()).orElseThrow();
                             String graph =
                                     GraphXml.write(

@@ -42,7 +42,7 @@ class CorpusTest {
     void everyDocumentIsReadCheckedAndWrittenAsItWas(String suite) throws IOException {
         for (Path file : documents(suite)) {
             var cib = read(file);
-            CibValidator.check(cib, file.getFileName().toString());
+            CibValidator.validate(cib, file.getFileName().toString());
             String written = CibWriter.write(cib.root());
             var again =
                     assertInstanceOf(

@@ -65,6 +65,6 @@ class LargeDocumentTest {
         var read = assertInstanceOf(ReadResult.Read.class, CibReader.read(text, "large.xml"));
         assertTrue(text.length > 50_000_000, () -> "only " + text.length + " characters");
         assertEquals(100_000, read.cib().configuration().resources().size());
-        assertEquals(0, CibValidator.check(read.cib(), "large.xml").size());
+        assertEquals(0, CibValidator.validate(read.cib(), "large.xml").size());
     }
 }

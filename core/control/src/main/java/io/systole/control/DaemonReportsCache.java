@@ -14,7 +14,7 @@ import java.util.List;
 
 /// Caches the [DaemonReports] of a cluster that is costly to query, until they expire or a host joins or leaves.
 public final class DaemonReportsCache {
-    private static final Duration AT_REST = Duration.ofSeconds(15);
+    private static final Duration IDLE_LIFETIME = Duration.ofSeconds(15);
 
     /// The lifetime of the fencing history, and of the votes without a quorum device. Each query runs a program, and the results
     /// seldom change unless a host joins or leaves.
@@ -49,8 +49,8 @@ public final class DaemonReportsCache {
     private DaemonReports reports = DaemonReports.NONE;
     private Element seen = Element.of("cib");
     private Circumstances circumstances = new Circumstances(List.of(), false, false);
-    private Instant asked = Instant.EPOCH;
-    private Instant askedAll = Instant.EPOCH;
+    private Instant queriedAt = Instant.EPOCH;
+    private Instant allQueriedAt = Instant.EPOCH;
 
     /// Queries all reports, for a cluster that needs no cache.
     public static DaemonReports uncached(Cluster cluster) {
@@ -64,8 +64,8 @@ public final class DaemonReportsCache {
     }
 
     public synchronized void clear() {
-        asked = Instant.EPOCH;
-        askedAll = Instant.EPOCH;
+        queriedAt = Instant.EPOCH;
+        allQueriedAt = Instant.EPOCH;
     }
 
     /// Returns the same instance for as long as nothing has changed, which makes comparisons cheap.
@@ -77,9 +77,10 @@ public final class DaemonReportsCache {
             circumstances = present;
             seen = document;
         }
-        if (!isOlder(asked, circumstances.isWaiting ? WHILE_WAITING : AT_REST, now)) return reports;
-        boolean isNew = asked.equals(Instant.EPOCH);
-        boolean queriesAll = circumstances.isWaiting || isOlder(askedAll, STEADY, now);
+        if (!isOlder(queriedAt, circumstances.isWaiting ? WHILE_WAITING : IDLE_LIFETIME, now))
+            return reports;
+        boolean isNew = queriedAt.equals(Instant.EPOCH);
+        boolean queriesAll = circumstances.isWaiting || isOlder(allQueriedAt, STEADY, now);
         boolean areVotesSteady = reports.votes().filter(Votes::areAllFromMembers).isPresent();
         var latest =
                 new DaemonReports(
@@ -92,9 +93,9 @@ public final class DaemonReportsCache {
                         cluster.failures(),
                         circumstances.hasCommand ? cluster.runCommand() : RunCommandState.UNKNOWN);
         if (!latest.equals(reports)) reports = latest;
-        asked = now;
+        queriedAt = now;
         // The fencer may record a fencing only after the CIB has shown it.
-        if (queriesAll) askedAll = isNew ? Instant.EPOCH : now;
+        if (queriesAll) allQueriedAt = isNew ? Instant.EPOCH : now;
         return reports;
     }
 

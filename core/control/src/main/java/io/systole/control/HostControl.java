@@ -47,7 +47,7 @@ public interface HostControl {
         return domainHosts()
                 .filter(DomainHosts::isAllowed)
                 .map(it ->
-                        it.ask(host, List.of(new DomainHosts.Call(DomainHosts.Verb.CHECK, vm)))
+                        it.execute(host, List.of(new DomainHosts.Call(DomainHosts.Verb.CHECK, vm)))
                                 .getFirst()
                                 .text())
                 .map(it -> ServiceCheck.result(vm, host, now, it))

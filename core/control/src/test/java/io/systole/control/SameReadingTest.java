@@ -10,7 +10,7 @@ import io.systole.control.diagnosis.DiagnosisContext;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.LocationRule;
 import io.systole.control.history.ClusterEvent;
-import io.systole.control.history.ClusterEvents;
+import io.systole.control.history.ClusterEventFinder;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.report.Reported;
 import io.systole.control.status.ClusterStatus;
@@ -84,7 +84,7 @@ class SameReadingTest {
                                                         .with("crmd", "offline")));
 
         var awaited =
-                new ClusterEvents(before, NOW)
+                new ClusterEventFinder(before, NOW)
                         .after(after, NOW).stream()
                                 .flatMap(it ->
                                         it instanceof ClusterEvent.WentDown down

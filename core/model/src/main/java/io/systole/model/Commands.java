@@ -75,7 +75,7 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
     }
 
     /// Returns the tool's command, or else one that needs neither pcs nor crmsh.
-    public String in(Tool tool) {
+    public String forTool(Tool tool) {
         String own =
                 switch (tool) {
                     case PCS -> pcs;
@@ -88,13 +88,16 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
     /// Returns Systole's command, or else the tool's.
     public String preferringSystole(Tool tool) {
         if (!systole.isEmpty()) return systole;
-        return tool == Tool.PACEMAKER ? pacemaker : in(tool);
+        return tool == Tool.PACEMAKER ? pacemaker : forTool(tool);
     }
 
     /// Returns alternative lines that each make all the changes: Systole's own first, if it has a command for any of them.
     public static List<String> alternatives(List<Commands> all) {
         String own = all.stream().anyMatch(it -> !it.systole.isEmpty()) ? portable(all) : "";
-        return Stream.of(own, line(all, it -> it.in(Tool.PCS)), line(all, it -> it.in(Tool.CRMSH)))
+        return Stream.of(
+                        own,
+                        line(all, it -> it.forTool(Tool.PCS)),
+                        line(all, it -> it.forTool(Tool.CRMSH)))
                 .filter(it -> !it.isEmpty())
                 .distinct()
                 .toList();

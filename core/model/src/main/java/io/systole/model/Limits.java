@@ -8,17 +8,17 @@ public record Limits(int bytes) {
     private static final int MB = 1_000_000;
 
     /// The limits for a program that has enough memory.
-    public static final Limits WIDEST = new Limits(250 * MB);
+    public static final Limits MAXIMUM = new Limits(250 * MB);
 
     public static final int XML_DEPTH = 100;
     public static final int JSON_DEPTH = 30;
     public static final int JSON_REQUEST_BYTES = 100_000;
 
     /// The maximum number of errors kept for a CIB, and likewise of warnings. Their text would outgrow the CIB itself.
-    public static final int PROBLEMS = 1000;
+    public static final int MAX_PROBLEMS = 1000;
 
     /// The maximum nesting of archives and compressed files; a `.tar.gz` counts twice.
-    public static final int PACKING_DEPTH = 8;
+    public static final int ARCHIVE_DEPTH = 8;
 
     public static final int ARCHIVE_ENTRIES = 2_000_000;
 
@@ -30,13 +30,13 @@ public record Limits(int bytes) {
 
     /// Returns the limits for parsing with this much heap, where a document takes several times its length.
     public static Limits ofDocuments(long heap) {
-        return upTo(WIDEST.bytes, heap / 8);
+        return upTo(MAXIMUM.bytes, heap / 8);
     }
 
     /// Returns the limits for Pacemaker's messages. A message is only buffered, so it can be forwarded even if its CIB is too
     /// large to parse.
     public static Limits ofMessages(long heap) {
-        return upTo(WIDEST.bytes, heap / 4);
+        return upTo(MAXIMUM.bytes, heap / 4);
     }
 
     /// Returns the limits for a configuration sent to the API, which shares the heap with the cluster's state and with other
@@ -64,7 +64,7 @@ public record Limits(int bytes) {
     }
 
     public String advice() {
-        return equals(WIDEST)
+        return equals(MAXIMUM)
                 ? "No cluster has such a document."
                 : "If it is a real document, give the program more memory (-Xmx).";
     }

@@ -33,7 +33,8 @@ public final class SpellingSuggestion {
             if (name.equals(misspelled) || Math.abs(name.length() - misspelled.length()) >= least)
                 continue;
             int changes =
-                    changes(misspelled.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
+                    editDistance(
+                            misspelled.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
             if (changes < least) {
                 least = changes;
                 nearest = name;
@@ -48,7 +49,7 @@ public final class SpellingSuggestion {
     }
 
     /// Returns the edit distance: the number of letters that are added, missing, wrong or swapped with their neighbour.
-    static int changes(String a, String b) {
+    static int editDistance(String a, String b) {
         int[] before = new int[b.length() + 1];
         int[] above = new int[b.length() + 1];
         int[] row = new int[b.length() + 1];

@@ -39,23 +39,21 @@ public record StepNumber(int number, Note note) {
             public static final String META = "second_opinion";
 
             public static final int MOST_ALARMS = 3;
-            public static final int MOST_QUESTIONS = 9;
+            public static final int MAX_RETRIES = 9;
 
             /// Stands for all higher counts, too.
             public static final int MANY_FAILURES = 23;
 
             /// Encodes the note as a number from 1 to 960.
             public int code() {
-                return 1
-                        + (failures * (MOST_ALARMS + 1) + alarms) * (MOST_QUESTIONS + 1)
-                        + question;
+                return 1 + (failures * (MOST_ALARMS + 1) + alarms) * (MAX_RETRIES + 1) + question;
             }
 
             public static MonitorRetry of(int code) {
-                int rest = (code - 1) / (MOST_QUESTIONS + 1);
+                int rest = (code - 1) / (MAX_RETRIES + 1);
                 return new MonitorRetry(
                         rest % (MOST_ALARMS + 1),
-                        (code - 1) % (MOST_QUESTIONS + 1),
+                        (code - 1) % (MAX_RETRIES + 1),
                         Math.min(rest / (MOST_ALARMS + 1), MANY_FAILURES));
             }
         }
@@ -80,7 +78,7 @@ public record StepNumber(int number, Note note) {
     }
 
     /// Returns the number with the note encoded in it. From a million on, a number has no room for a note.
-    public int written() {
+    public int encoded() {
         if (number >= NOTE_UNIT) return number;
         return switch (note) {
             case Note.None _ -> number;

@@ -32,11 +32,11 @@ class SpellingSuggestionTest {
 
     @Test
     void lettersMayBeMissingAddedWrongOrSwapped() {
-        assertEquals(1, SpellingSuggestion.changes("apache", "apche"));
-        assertEquals(1, SpellingSuggestion.changes("apche", "apache"));
-        assertEquals(1, SpellingSuggestion.changes("apache", "apachf"));
-        assertEquals(1, SpellingSuggestion.changes("apache", "paache"));
-        assertEquals(3, SpellingSuggestion.changes("kitten", "sitting"));
-        assertEquals(4, SpellingSuggestion.changes("", "four"));
+        assertEquals(1, SpellingSuggestion.editDistance("apache", "apche"));
+        assertEquals(1, SpellingSuggestion.editDistance("apche", "apache"));
+        assertEquals(1, SpellingSuggestion.editDistance("apache", "apachf"));
+        assertEquals(1, SpellingSuggestion.editDistance("apache", "paache"));
+        assertEquals(3, SpellingSuggestion.editDistance("kitten", "sitting"));
+        assertEquals(4, SpellingSuggestion.editDistance("", "four"));
     }
 }

@@ -16,14 +16,14 @@ class StepNumberTest {
                     new Note.ArrivalCheck(1),
                     new Note.ArrivalCheck(1000)
                 }) {
-            assertEquals(note, StepNumber.noteIn(new StepNumber(999_999, note).written()));
-            assertEquals(note, StepNumber.noteIn(new StepNumber(1, note).written()));
+            assertEquals(note, StepNumber.noteIn(new StepNumber(999_999, note).encoded()));
+            assertEquals(note, StepNumber.noteIn(new StepNumber(1, note).encoded()));
         }
     }
 
     @Test
     void numbersOfOrdinaryStepsStayAsTheyAre() {
-        assertEquals(42, new StepNumber(42, Note.NONE).written());
+        assertEquals(42, new StepNumber(42, Note.NONE).encoded());
     }
 
     @Test

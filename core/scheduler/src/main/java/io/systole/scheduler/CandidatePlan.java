@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The plan that one scheduling round has produced, with the cost by which [ReplanningLoop] compares it to others.
 final class CandidatePlan {
     private final ImpactAnalysis analysis;
-    private @Nullable ImpactAnalysis possible;
+    private @Nullable ImpactAnalysis feasible;
     private @Nullable PlanCost cost;
     private @Nullable UrgentActions urgent;
 
@@ -33,9 +33,9 @@ final class CandidatePlan {
     }
 
     /// Returns the analysis without the actions that could never begin, or must not yet. Holds don't prevent all of these.
-    ImpactAnalysis possible() {
-        if (possible == null) possible = withoutStuckActions();
-        return possible;
+    ImpactAnalysis feasible() {
+        if (feasible == null) feasible = withoutStuckActions();
+        return feasible;
     }
 
     private ImpactAnalysis withoutStuckActions() {
@@ -52,19 +52,19 @@ final class CandidatePlan {
     }
 
     UrgentActions urgent() {
-        if (urgent == null) urgent = new UrgentActions(analysis, possible().plan());
+        if (urgent == null) urgent = new UrgentActions(analysis, feasible().plan());
         return urgent;
     }
 
     PlanCost cost() {
-        if (cost == null) cost = new PlanCost(possible(), this::faults);
+        if (cost == null) cost = new PlanCost(feasible(), this::faults);
         return cost;
     }
 
     private PlanFaults faults() {
         var situation = analysis.situation();
-        var graph = GraphWriter.write(possible().plan(), situation, analysis.assignment());
-        var violations = PlanVerifier.breaches(situation, analysis.constraints().all(), graph);
-        return PlanFaults.of(possible(), violations.size(), analysis.stuckActions().size());
+        var graph = GraphWriter.write(feasible().plan(), situation, analysis.assignment());
+        var violations = PlanVerifier.violations(situation, analysis.constraints().all(), graph);
+        return PlanFaults.of(feasible(), violations.size(), analysis.stuckActions().size());
     }
 }

@@ -32,7 +32,7 @@ public final class LiveScheduler {
         Schedule schedule = Scheduler.scheduleLive(cib, now, policy);
         VerifiedGraph verified =
                 policy.has(Behavior.CHECK_PLAN)
-                        ? schedule.checkedGraph()
+                        ? schedule.verifiedGraph()
                         : new VerifiedGraph(schedule.graph(), List.of(), List.of());
         TransitionGraph graph =
                 policy.has(Behavior.CHECK_PLAN)

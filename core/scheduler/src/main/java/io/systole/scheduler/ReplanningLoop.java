@@ -82,12 +82,12 @@ final class ReplanningLoop {
     /// Gives each target of a failing migration its turn. The recursion ends because each round picks targets that have waited
     /// longer.
     private Result withTargetsInTurn(Result best) {
-        List<Holds.Ban> bans = TargetRotation.bans(best.plan().possible());
+        List<Holds.Ban> bans = TargetRotation.bans(best.plan().feasible());
         while (!bans.isEmpty()) {
             Holds holds = best.plan().holds().with(List.of(), bans);
             if (holds.equals(best.plan().holds())) break;
             Result other = settle(holds);
-            List<Holds.Ban> useful = TargetRotation.usefulIn(other.plan().possible(), bans);
+            List<Holds.Ban> useful = TargetRotation.usefulIn(other.plan().feasible(), bans);
             if (useful.size() < bans.size()) bans = useful;
             else if (other.plan().cost().isNoHigherThan(best.plan().cost(), false))
                 return withTargetsInTurn(other);
@@ -99,8 +99,8 @@ final class ReplanningLoop {
     /// Returns a plan without the voluntary migrations, if that brings a VM back, or loses nothing and speeds up urgent work.
     private Result withRecoveriesFirst(Result best, Holds standing) {
         CandidatePlan plan = best.plan();
-        if (plan.possible().migrating().isEmpty()) return best;
-        var migrations = new PostponedMigrations(plan.possible(), plan.urgent());
+        if (plan.feasible().migrating().isEmpty()) return best;
+        var migrations = new PostponedMigrations(plan.feasible(), plan.urgent());
         Optional<Result> roomy =
                 migrations
                         .forRoom(plan.cost().avoidableLosses())
@@ -111,7 +111,7 @@ final class ReplanningLoop {
             Result calm = rounds(planning.apply(plan.holds().with(holds, List.of())));
             if (calm.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())
                     && (migrations.delaysShutdown() || calm.plan().urgent().includes(plan.urgent()))
-                    && plan.possible().migrating().containsAll(calm.plan().possible().migrating()))
+                    && plan.feasible().migrating().containsAll(calm.plan().feasible().migrating()))
                 return calm;
         }
         return best;
@@ -165,7 +165,7 @@ final class ReplanningLoop {
                 .map(released -> rounds(planning.apply(released)))
                 .reduce(Result::orCheaper)
                 // Beside a blocked resource, the release would only stop what a VM still needs.
-                .filter(freed -> !freed.plan().cost().breachesMoreThan(held.plan().cost()))
+                .filter(freed -> !freed.plan().cost().hasMoreViolationsThan(held.plan().cost()))
                 .orElse(held);
     }
 

@@ -74,7 +74,7 @@ public final class Schedule {
             Explanation explanation) {
         this.input = input;
         this.candidate = candidate;
-        this.analysis = candidate.possible();
+        this.analysis = candidate.feasible();
         this.situation = analysis.situation();
         this.constraints = analysis.constraints().all();
 
@@ -97,7 +97,7 @@ public final class Schedule {
                 starts.stream()
                         .filter(it -> it.primitive().filter(postponed::contains).isPresent())
                         .toList();
-        return boots.isEmpty() ? Set.of() : new PlanPaths(whole).from(boots);
+        return boots.isEmpty() ? Set.of() : new PlanPaths(whole).withSuccessors(boots);
     }
 
     /// Returns the transition graph. It is built on first use, because some callers only want to know what would change.
@@ -108,8 +108,8 @@ public final class Schedule {
 
     /// Returns the violations that plan verification finds in the graph. Under `continuity` there are none, unless the planner
     /// has a bug.
-    public List<PlanViolation> breaches() {
-        return PlanVerifier.breaches(situation, constraints, graph());
+    public List<PlanViolation> violations() {
+        return PlanVerifier.violations(situation, constraints, graph());
     }
 
     /// Returns a warning if planning has ended at its limit of rounds, with interruptions or unready targets still unresolved.
@@ -122,7 +122,7 @@ public final class Schedule {
     }
 
     /// Returns the graph without the steps that wait for a service, and without those that may do harm.
-    VerifiedGraph checkedGraph() {
+    VerifiedGraph verifiedGraph() {
         Set<PlannedAction> waiting = services().actions();
         var due =
                 waiting.isEmpty()
@@ -171,7 +171,7 @@ public final class Schedule {
     }
 
     /// Returns the graph as a diagram, with the actions that were left out of it.
-    public GraphDiagram picture() {
+    public GraphDiagram diagram() {
         return GraphDiagramWriter.draw(plan, graph(), situation, analysis.assignment());
     }
 
@@ -225,7 +225,7 @@ public final class Schedule {
     }
 
     /// Returns the resources that are held where they run. Each has only its first reason, because no causes are searched for.
-    public List<HeldResource> stays() {
+    public List<HeldResource> heldResources() {
         return analysis.stays(Hold::because);
     }
 }

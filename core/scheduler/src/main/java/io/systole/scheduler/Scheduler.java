@@ -39,7 +39,7 @@ import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.preference.Preferences;
-import io.systole.scheduler.probe.Discovery;
+import io.systole.scheduler.probe.ProbeScope;
 import io.systole.scheduler.probe.Probes;
 import io.systole.scheduler.recovery.AwaitedServices;
 import io.systole.scheduler.recurring.MonitorRetries;
@@ -115,7 +115,7 @@ public final class Scheduler {
                                         this::placeAsPacemaker)
                                 .cheapest()
                         : new ReplanningLoop.Result(plan(Holds.NONE), false);
-        ImpactAnalysis analysis = result.plan().possible();
+        ImpactAnalysis analysis = result.plan().feasible();
         return new Schedule(
                 input,
                 result.plan(),
@@ -171,7 +171,7 @@ public final class Scheduler {
     /// Adds actions and the orders between them. The sequence is that of Pacemaker's scheduler: it decides the numbers of
     /// the actions, and what is looked at first when the plan is settled.
     private void planActions(Planning planning) {
-        RecoveryActions.plan(planning, situation.findings());
+        RecoveryActions.plan(planning, situation.recoveryNeeds());
         RecoveryActions.plan(planning, constraints.demands());
         ConstraintOrders.add(planning);
         RecoveryActions.plan(planning, planning.assignment().findings());
@@ -203,7 +203,7 @@ public final class Scheduler {
     static TransitionGraph cleanUp(Situation situation, Assignment assignment) {
         var draft = draft(situation, assignment);
         var deletions =
-                MigrationHistoryCleanup.planDeletions(draft, new Discovery(situation, assignment));
+                MigrationHistoryCleanup.planDeletions(draft, new ProbeScope(situation, assignment));
         return GraphWriter.write(draft.freeze(deletions), situation, assignment);
     }
 

@@ -125,7 +125,7 @@ class LiveSchedulerTest {
 
     @Test
     void afterEachFailureATargetIsAvoidedTwiceAsLong() {
-        var noted = new StepNumber(5, new Note.MigrationFailures(3)).written();
+        var noted = new StepNumber(5, new Note.MigrationFailures(3)).encoded();
         for (int seconds : new int[] {39, 41}) {
             var graph =
                     new Cluster("xen1", "xen2")
@@ -143,7 +143,7 @@ class LiveSchedulerTest {
     /// The history of the source keeps the last `migrate_to` only.
     @Test
     void aFailureIsRememberedWhenAnotherTargetHasBeenTried() {
-        var failed = new StepNumber(5, new Note.MigrationFailures(1)).written();
+        var failed = new StepNumber(5, new Note.MigrationFailures(1)).encoded();
         var graph =
                 new Cluster("xen1", "xen2", "xen3")
                         .reports("xen2", "monitor", 7, NOW - 4, failed)

@@ -31,7 +31,7 @@ class PacemakerVersionsTest {
 
     private static Schedule withOldSchema(SmallCluster cluster) {
         return schedule(
-                CibReader.understand(cluster.cib().root().with("validate-with", "pacemaker-3.9")));
+                CibReader.fromTree(cluster.cib().root().with("validate-with", "pacemaker-3.9")));
     }
 
     private static Schedule schedule(Cib cib) {
@@ -155,8 +155,7 @@ class PacemakerVersionsTest {
         var plan =
                 Steps.inRounds(
                         schedule(
-                                CibReader.understand(
-                                        cluster.cib().root(), installed.orElseThrow())));
+                                CibReader.fromTree(cluster.cib().root(), installed.orElseThrow())));
         assertEquals(
                 rounds, plan.stream().filter(it -> it.contains("reboot")).count(), plan.toString());
     }

@@ -24,7 +24,7 @@ public final class CibPruner {
                                 configuration ->
                                         configuration.changingChild(
                                                 "crm_config", CibPruner::withoutProbes));
-        return CibReader.understand(root, cib.pacemaker());
+        return CibReader.fromTree(root, cib.pacemaker());
     }
 
     /// Returns the ids of the resources that are not cloned and have not migrated on any node.

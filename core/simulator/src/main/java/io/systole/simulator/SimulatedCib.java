@@ -17,7 +17,7 @@ final class SimulatedCib {
 
     private final Element original;
     private final MutableElement root;
-    private final Map<String, NodeRecord> nodes = new HashMap<>();
+    private final Map<String, NodeStateEditor> nodes = new HashMap<>();
     private boolean adoptsNodes;
 
     SimulatedCib(Element root) {
@@ -29,7 +29,7 @@ final class SimulatedCib {
     ///
     /// @param source the CIB from which this copy was made
     Cib read(Cib source) {
-        return CibReader.understand(freeze(), source);
+        return CibReader.fromTree(freeze(), source);
     }
 
     Element freeze() {
@@ -89,18 +89,18 @@ final class SimulatedCib {
     }
 
     /// Sets the membership of a node. A node that goes offline loses its histories and transient attributes.
-    NodeRecord setOnline(String name, boolean isOnline) {
+    NodeStateEditor setOnline(String name, boolean isOnline) {
         var node = node(name, Optional.empty());
         if (!isOnline) node.forget();
         return node.setOnline(isOnline).setExpected(isOnline).set("crm-debug-origin", ORIGIN);
     }
 
     /// Returns the node's record, which is added if there is none.
-    NodeRecord node(String name, Optional<String> id) {
+    NodeStateEditor node(String name, Optional<String> id) {
         return nodes.computeIfAbsent(name, _ -> findOrMake(name, id));
     }
 
-    private NodeRecord findOrMake(String name, Optional<String> givenId) {
+    private NodeStateEditor findOrMake(String name, Optional<String> givenId) {
         if (adoptsNodes && configured(name).isEmpty()) {
             root.obtain("configuration")
                     .obtain("nodes")
@@ -108,13 +108,14 @@ final class SimulatedCib {
         }
         var status = root.obtain("status");
         var byName = status.find("node_state", "uname", name);
-        if (byName.isPresent()) return new NodeRecord(name, byName.get());
+        if (byName.isPresent()) return new NodeStateEditor(name, byName.get());
         String id =
                 givenId.or(() -> configured(name).flatMap(node -> node.attribute("id")))
                         .orElse(name);
         var byId = status.find("node_state", "id", id);
-        if (byId.isPresent()) return new NodeRecord(name, byId.get().set("uname", name));
-        return new NodeRecord(name, status.add(Element.of("node_state", "id", id, "uname", name)));
+        if (byId.isPresent()) return new NodeStateEditor(name, byId.get().set("uname", name));
+        return new NodeStateEditor(
+                name, status.add(Element.of("node_state", "id", id, "uname", name)));
     }
 
     private Optional<MutableElement> configured(String node) {

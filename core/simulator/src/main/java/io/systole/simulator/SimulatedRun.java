@@ -144,7 +144,7 @@ final class SimulatedRun {
                                     + " failed with rc="
                                     + forced.exitCode()));
             var failed = new OperationKey(forced.name(), step.operation(), step.intervalMillis());
-            if (!step.asksAgain()) node.countFailure(failed, isFatal(step), now, this::log);
+            if (!step.isMonitorRetry()) node.countFailure(failed, isFatal(step), now, this::log);
         });
         var recorded = RecordedOperation.of(step);
         if (step.meta("migration_check").isPresent())
@@ -152,7 +152,7 @@ final class SimulatedRun {
         node.record(
                 List.of(shown, resource.id()),
                 recorded,
-                step.notedId() - step.id(),
+                step.idWithNotes() - step.id(),
                 step.expectedExitCode(),
                 result(step, failure));
         return failure.isEmpty();

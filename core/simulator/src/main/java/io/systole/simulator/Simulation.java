@@ -24,8 +24,8 @@ public final class Simulation {
         this.document = new SimulatedCib(request.cib().root());
     }
 
-    public static SimulationReport play(SimulationRequest request) {
-        return new Simulation(request).play();
+    public static SimulationReport run(SimulationRequest request) {
+        return new Simulation(request).run();
     }
 
     /// Applies the modifications and schedules, without running the transition. Faster than a full report.
@@ -59,12 +59,13 @@ public final class Simulation {
         if (modifications.isEmpty()) return cib;
         Instant instant = cib.executionDate().orElse(present);
         var document = new SimulatedCib(cib.root());
-        var injection = new Injection(document, () -> Scheduler.observe(cib, instant), present);
+        var injection =
+                new ModificationApplier(document, () -> Scheduler.observe(cib, instant), present);
         modifications.forEach(injection::apply);
         return document.read(cib);
     }
 
-    private SimulationReport play() {
+    private SimulationReport run() {
 
         if (isUntouched() && request.depth() != Depth.STATUS) {
             // The schedule includes the status it was made from, so there is no need to read it
@@ -79,7 +80,7 @@ public final class Simulation {
         }
         var before = Scheduler.observe(request.cib(), request.instant());
         if (isUntouched()) return report(before, List.of(), List.of(), request.cib(), null);
-        var injection = new Injection(document, () -> before, request.present());
+        var injection = new ModificationApplier(document, () -> before, request.present());
         request.modifications().forEach(injection::apply);
         var input = document.read(request.cib());
         var schedule = request.depth() == Depth.STATUS ? null : schedule(input);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// plan is computed on first use.
 public final class TransitionForecast implements Iterable<Schedule> {
     /// A cluster that is still busy after this many transitions may never become idle.
-    public static final int MOST_TRANSITIONS = 8;
+    public static final int MAX_TRANSITIONS = 8;
 
     private final List<Schedule> plans = new ArrayList<>();
 
@@ -40,7 +40,7 @@ public final class TransitionForecast implements Iterable<Schedule> {
 
     private boolean reaches(int index) {
         Schedule latest = plans.getLast();
-        if (index == plans.size() && index <= MOST_TRANSITIONS && latest.graph().hasWork())
+        if (index == plans.size() && index <= MAX_TRANSITIONS && latest.graph().hasWork())
             plans.add(latest.input().with(Simulation.after(latest)).schedule());
         return index < plans.size();
     }

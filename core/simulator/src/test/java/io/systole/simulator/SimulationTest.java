@@ -53,7 +53,7 @@ class SimulationTest {
 
     private static SimulationReport play(
             Cib cib, List<Modification> modifications, List<String> failures) {
-        return Simulation.play(
+        return Simulation.run(
                 new SimulationRequest(
                         cib,
                         Depth.EXECUTION,

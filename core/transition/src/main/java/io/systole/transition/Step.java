@@ -110,12 +110,12 @@ public record Step(
     }
 
     /// Whether this monitor is a retry that is to confirm or refute a failure.
-    public boolean asksAgain() {
+    public boolean isMonitorRetry() {
         return monitorRetry().filter(note -> note.question() > 0).isPresent();
     }
 
     /// Returns the step's number with the notes for later plans, which the scheduler has left in its meta-attributes.
-    public int notedId() {
+    public int idWithNotes() {
         Note note =
                 number("migration_failures")
                         .<Note>map(Note.MigrationFailures::new)
@@ -125,7 +125,7 @@ public record Step(
                         .or(this::monitorRetry)
                         .orElse(Note.NONE);
         var number = new StepNumber(id, note);
-        return (meta("change_kept").isPresent() ? number.kept() : number).written();
+        return (meta("change_kept").isPresent() ? number.kept() : number).encoded();
     }
 
     private Optional<Integer> number(String name) {

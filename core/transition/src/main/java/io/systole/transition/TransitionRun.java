@@ -180,15 +180,15 @@ public final class TransitionRun {
 
     /// Whether nothing is in flight and nothing more will begin: all steps are done, or the run was aborted.
     public boolean isDone() {
-        return isAtRest() && (aborted || waiting == 0);
+        return isIdle() && (aborted || waiting == 0);
     }
 
     /// Whether the remaining steps can never begin although the run was not aborted. The graph is then wrong.
     public boolean isStuck() {
-        return isAtRest() && !aborted && waiting > 0;
+        return isIdle() && !aborted && waiting > 0;
     }
 
-    private boolean isAtRest() {
+    private boolean isIdle() {
         return inFlight == 0 && ready.isEmpty();
     }
 

@@ -33,12 +33,12 @@ public final class ApiServer implements AutoCloseable {
             List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("io.javalin"));
 
     private final ClusterFeed feed;
-    private final QueryExecutor questions;
+    private final QueryExecutor executor;
     private final Javalin javalin;
 
-    private ApiServer(ClusterFeed feed, QueryExecutor questions, Javalin javalin) {
+    private ApiServer(ClusterFeed feed, QueryExecutor executor, Javalin javalin) {
         this.feed = feed;
-        this.questions = questions;
+        this.executor = executor;
         this.javalin = javalin;
     }
 
@@ -81,7 +81,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private static OperatedCluster operated(ServedCluster cluster, User user) {
-        return OperatedCluster.briefly(
+        return OperatedCluster.forRequest(
                 cluster.cluster(), new Time(cluster.time()), cluster.policy(), user.name());
     }
 
@@ -116,12 +116,12 @@ public final class ApiServer implements AutoCloseable {
                     HandlerType.findOrCreate(route.verb().name()),
                     route.path(),
                     context -> guard.handle(context, route));
-        config.routes.get("/", context -> guard.handlePage(context, ""));
+        config.routes.get("/", context -> guard.handleWebUi(context, ""));
         for (HandlerType method : List.of(HandlerType.GET, HandlerType.HEAD))
             config.routes.addHttpHandler(
                     method,
                     "/<path>",
-                    context -> guard.handlePage(context, context.pathParam("path")));
+                    context -> guard.handleWebUi(context, context.pathParam("path")));
         config.routes.exception(
                 NotFoundResponse.class, (_, context) -> guard.handleUnknown(context));
     }
@@ -155,7 +155,7 @@ public final class ApiServer implements AutoCloseable {
     @Override
     public void close() {
         feed.close();
-        questions.close();
+        executor.close();
         try {
             // Javalin's own method logs a stack trace and throws if that moment is too short.
             javalin.jettyServer().server().stop();

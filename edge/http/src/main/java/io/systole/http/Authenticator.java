@@ -20,7 +20,7 @@ public interface Authenticator {
                 }
 
                 @Override
-                public Optional<UserRole> ofThisHost(String user) {
+                public Optional<UserRole> roleOf(String user) {
                     return Optional.empty();
                 }
             };
@@ -34,5 +34,5 @@ public interface Authenticator {
     /// called for each request.
     ///
     /// @return empty if the user is not let in
-    Optional<UserRole> ofThisHost(String user);
+    Optional<UserRole> roleOf(String user);
 }

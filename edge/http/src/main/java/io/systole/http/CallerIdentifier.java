@@ -53,7 +53,7 @@ record CallerIdentifier(Authenticator signIn, Users users) {
     private Optional<User> ofThisHost(String name) {
         return name.equals(ROOT)
                 ? Optional.of(new User(name, true))
-                : signIn.ofThisHost(name).map(role -> user(name, role));
+                : signIn.roleOf(name).map(role -> user(name, role));
     }
 
     /// @throws Refusal if the user may not see the cluster

@@ -22,7 +22,7 @@ record JavalinRequest(Context context, Optional<User> caller, Content expected)
     }
 
     @Override
-    public String part(String name) {
+    public String pathParameter(String name) {
         return context.pathParam(name);
     }
 

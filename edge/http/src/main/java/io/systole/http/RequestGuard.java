@@ -1,7 +1,7 @@
 package io.systole.http;
 
 import io.javalin.http.Context;
-import io.systole.http.WebUiFiles.PageFile;
+import io.systole.http.WebUiFiles.WebUiFile;
 import io.systole.http.api.ApiResponse;
 import io.systole.http.api.Refusal;
 import io.systole.http.api.Route;
@@ -61,8 +61,8 @@ record RequestGuard(CallerIdentifier callers) {
     }
 
     /// Serves a file of the web UI. That needs no sign-in: the UI shows nothing until the user has signed in.
-    void handlePage(Context context, String path) throws IOException {
-        Optional<PageFile> file = WebUiFiles.find(path);
+    void handleWebUi(Context context, String path) throws IOException {
+        Optional<WebUiFile> file = WebUiFiles.find(path);
         if (file.isEmpty()) {
             handleUnknown(context);
             return;

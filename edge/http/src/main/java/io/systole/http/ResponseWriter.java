@@ -3,7 +3,7 @@ package io.systole.http;
 import io.javalin.http.Context;
 import io.javalin.http.Cookie;
 import io.javalin.http.SameSite;
-import io.systole.http.WebUiFiles.PageFile;
+import io.systole.http.WebUiFiles.WebUiFile;
 import io.systole.http.api.ApiResponse;
 import io.systole.http.feed.EventReader;
 import java.io.IOException;
@@ -67,7 +67,7 @@ final class ResponseWriter {
         }
     }
 
-    static void send(Context context, PageFile file) {
+    static void send(Context context, WebUiFile file) {
         context.header("Cache-Control", "no-cache").header("ETag", file.tag());
         if (file.tag().equals(context.header("If-None-Match"))) context.status(304);
         else context.contentType(file.type()).result(file.content());

@@ -25,19 +25,19 @@ final class WebUiFiles {
 
     /// @param tag the quoted ETag, a hash of the content
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record PageFile(String type, byte[] content, String tag) {}
+    record WebUiFile(String type, byte[] content, String tag) {}
 
     private WebUiFiles() {}
 
     /// @param path without a leading slash; empty for `index.html`
-    static Optional<PageFile> find(String path) throws IOException {
+    static Optional<WebUiFile> find(String path) throws IOException {
         if (path.isEmpty()) return find("index.html");
         String type = TYPES.get(path.substring(path.lastIndexOf('.') + 1));
         if (type == null || !PATH.matcher(path).matches()) return Optional.empty();
         try (InputStream in = WebUiFiles.class.getResourceAsStream("/web/" + path)) {
             if (in == null) return Optional.empty();
             byte[] content = in.readAllBytes();
-            return Optional.of(new PageFile(type, content, '"' + hash(content) + '"'));
+            return Optional.of(new WebUiFile(type, content, '"' + hash(content) + '"'));
         }
     }
 

@@ -99,6 +99,6 @@ class DependencyApiTest {
                 "{'vm': 'db', 'on': 'ldpa'}");
         server.expect(404, "There is no VM", "DELETE", "/v1/separations/db,nothing", "");
         server.expect(400, "different VMs", "POST", "/v1/separations", "{'vms': ['db', 'db']}");
-        assertTrue(CibValues.isSame(before, server.cluster.document()));
+        assertTrue(CibValues.hasSameConfiguration(before, server.cluster.document()));
     }
 }

@@ -76,7 +76,7 @@ class EventsTest {
             server.cluster.change(
                     document,
                     Drain.isOn(document, host)
-                            ? Drain.endAlone(document, host)
+                            ? Drain.endWithoutReturn(document, host)
                             : Drain.begin(document, host, FakeCluster.NOW));
     }
 

@@ -107,9 +107,9 @@ final class FakeCluster implements Cluster, PastCibs {
 
     @Override
     public synchronized ClusterReply change(Element basis, Element changed) {
-        if (!CibValues.isSame(basis, document))
+        if (!CibValues.hasSameConfiguration(basis, document))
             return new ClusterReply.Refused("it has changed meanwhile");
-        publish(CibVersion.of(document).next().in(changed));
+        publish(CibVersion.of(document).next().applyTo(changed));
         return ClusterReply.ACCEPTED;
     }
 
@@ -123,7 +123,7 @@ final class FakeCluster implements Cluster, PastCibs {
     synchronized void update(UnaryOperator<Element> change) {
         CibVersion old = CibVersion.of(document);
         var next = new CibVersion(old.adminEpoch(), old.epoch(), old.updates() + 1);
-        publish(next.in(change.apply(document)));
+        publish(next.applyTo(change.apply(document)));
     }
 
     private void publish(Element next) {

@@ -41,7 +41,8 @@ class RemoteClusterTest {
     void aClusterIsTheSameFromAfar() throws Exception {
         try (var server = TestServer.open();
                 var remote = RemoteCluster.connect(server(server, "anna", _ -> false))) {
-            assertTrue(CibValues.isSame(server.cluster.document(), remote.document()));
+            assertTrue(
+                    CibValues.hasSameConfiguration(server.cluster.document(), remote.document()));
             assertEquals(Policy.CONTINUITY, remote.policy());
             assertEquals(server.cluster.votes().orElseThrow(), remote.votes().orElseThrow());
             var heard = new LinkedBlockingQueue<Element>();

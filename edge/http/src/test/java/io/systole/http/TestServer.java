@@ -68,11 +68,11 @@ final class TestServer implements AutoCloseable {
     private final class FakeSignIn implements Authenticator {
         @Override
         public Optional<UserRole> withPassword(String user, String password) {
-            return password.equals("secret") ? ofThisHost(user) : Optional.empty();
+            return password.equals("secret") ? roleOf(user) : Optional.empty();
         }
 
         @Override
-        public Optional<UserRole> ofThisHost(String user) {
+        public Optional<UserRole> roleOf(String user) {
             return Optional.ofNullable(roles.get(user));
         }
     }

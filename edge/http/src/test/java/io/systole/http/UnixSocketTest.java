@@ -49,7 +49,7 @@ class UnixSocketTest {
         }
 
         @Override
-        public Optional<UserRole> ofThisHost(String user) {
+        public Optional<UserRole> roleOf(String user) {
             return user.equals(USER) ? Optional.of(UserRole.OPERATOR) : Optional.empty();
         }
     }
@@ -129,7 +129,7 @@ class UnixSocketTest {
         try (var _ =
                 ApiServer.start(
                         served, List.of(new Listener.UnixSocket(local.socket())), new ThisUser())) {
-            String vm = own.status().machines().getFirst().id();
+            String vm = own.status().vms().getFirst().id();
             String host = own.snapshot().hosts().getLast().value();
             for (Query query :
                     List.of(

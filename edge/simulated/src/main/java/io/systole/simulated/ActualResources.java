@@ -22,7 +22,7 @@ public final class ActualResources {
         record Paused() implements Copy {}
     }
 
-    private static final class Measure {
+    private static final class MutableCounters {
         int starts;
         int migrations;
         int stops;
@@ -45,7 +45,7 @@ public final class ActualResources {
 
     private final Set<String> single;
     private final Map<String, Map<NodeName, Copy>> copies = new LinkedHashMap<>();
-    private final Map<String, Measure> measures = new LinkedHashMap<>();
+    private final Map<String, MutableCounters> measures = new LinkedHashMap<>();
 
     private final Runnable changed;
 
@@ -89,8 +89,8 @@ public final class ActualResources {
         return copies.keySet().stream().filter(resource -> runs(resource, host)).toList();
     }
 
-    public ResourceCounters measured(String resource, Instant now) {
-        Measure measure = measure(resource);
+    public ResourceCounters counters(String resource, Instant now) {
+        MutableCounters measure = measure(resource);
         Duration open =
                 measure.downSince == null
                         ? Duration.ZERO
@@ -113,7 +113,7 @@ public final class ActualResources {
         if (runsOtherThan(guest, resource, host)) measure(resource).twice++;
         else if (runs(resource, host)) return;
         copies(resource).put(host, new Copy.Running(Role.STARTED, guest));
-        Measure measure = measure(resource);
+        MutableCounters measure = measure(resource);
         measure.starts++;
         measure.up(at);
         if (single.contains(resource) && hosts(resource).size() > 1) measure.twice++;
@@ -134,7 +134,7 @@ public final class ActualResources {
     void stop(String resource, NodeName host, Instant at) {
         changed.run();
         if (!(copies(resource).remove(host) instanceof Copy.Running)) return;
-        Measure measure = measure(resource);
+        MutableCounters measure = measure(resource);
         measure.stops++;
         if (hosts(resource).isEmpty()) measure.down(at);
     }
@@ -142,7 +142,7 @@ public final class ActualResources {
     void crash(String resource, NodeName host, Instant at) {
         changed.run();
         if (!(copies(resource).remove(host) instanceof Copy.Running)) return;
-        Measure measure = measure(resource);
+        MutableCounters measure = measure(resource);
         measure.crashes++;
         if (hosts(resource).isEmpty()) measure.down(at);
     }
@@ -173,7 +173,7 @@ public final class ActualResources {
         return copies.computeIfAbsent(resource, _ -> new LinkedHashMap<>());
     }
 
-    private Measure measure(String resource) {
-        return measures.computeIfAbsent(resource, _ -> new Measure());
+    private MutableCounters measure(String resource) {
+        return measures.computeIfAbsent(resource, _ -> new MutableCounters());
     }
 }

@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
-import io.systole.simulator.NodeRecord;
+import io.systole.simulator.NodeStateEditor;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +22,7 @@ final class AgentAttributes {
         this.original = original;
         this.names =
                 original.children("configuration")
-                        .flatMap(Element::everything)
+                        .flatMap(Element::selfAndDescendants)
                         .flatMap(it ->
                                 it
                                         .attribute(
@@ -34,7 +34,7 @@ final class AgentAttributes {
     }
 
     /// Sets the attributes of a node that has joined.
-    void restore(NodeName host, NodeRecord state) {
+    void restore(NodeName host, NodeStateEditor state) {
         for (Element pair : of(host))
             state.setAttribute(pair.attribute("name", ""), pair.attribute("value", ""));
     }
@@ -42,7 +42,7 @@ final class AgentAttributes {
     private List<Element> of(NodeName host) {
         return CibValues.nodeState(original, host).stream()
                 .flatMap(state -> state.children("transient_attributes"))
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .filter(it -> it.is("nvpair") && isKept(it.attribute("name", "")))
                 .toList();
     }
@@ -56,7 +56,7 @@ final class AgentAttributes {
     Optional<String> promotionScore(NodeName host, String resource) {
         boolean isKnown =
                 CibValues.isOnline(original, host)
-                        && original.everything()
+                        && original.selfAndDescendants()
                                 .anyMatch(it ->
                                         it.is("nvpair")
                                                 && InstanceName.base(it.attribute("name", ""))

@@ -16,7 +16,7 @@ import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.observe.ConfiguredResources;
 import io.systole.scheduler.observe.UnconfirmedFailureState;
 import io.systole.simulator.AgentResult;
-import io.systole.simulator.NodeRecord;
+import io.systole.simulator.NodeStateEditor;
 import io.systole.simulator.RecordedOperation;
 import io.systole.transition.Step;
 import java.time.Duration;
@@ -28,21 +28,21 @@ import java.util.function.Function;
 /// fail counts in the CIB.
 final class HostOperations {
     private final Function<NodeName, SimulatedHost> hosts;
-    private final SimulatedCibManager document;
+    private final SimulatedCibManager cibManager;
     private final SimulatedTime time;
     private final ConfiguredResources resources;
     private final AgentAttributes attributes;
-    private boolean hasAskedAgain;
+    private boolean hasRetriedMonitor;
 
     HostOperations(
             Function<NodeName, SimulatedHost> hosts,
-            SimulatedCibManager document,
+            SimulatedCibManager cibManager,
             SimulatedTime time,
             ConfiguredResources resources,
             AgentAttributes attributes) {
         this.attributes = attributes;
         this.hosts = hosts;
-        this.document = document;
+        this.cibManager = cibManager;
         this.time = time;
         this.resources = resources;
     }
@@ -54,7 +54,7 @@ final class HostOperations {
         Step step = host.memory().appliedTo(name(planned), planned);
         NodeRef node =
                 step.router().isEmpty()
-                        ? document.node(performer)
+                        ? cibManager.node(performer)
                         : new NodeRef(
                                 new NodeName(step.target().orElseThrow().name()),
                                 step.target().orElseThrow().id());
@@ -77,7 +77,7 @@ final class HostOperations {
                                     controller));
             return;
         }
-        hasAskedAgain |= step.monitorRetry().isPresent();
+        hasRetriedMonitor |= step.monitorRetry().isPresent();
         AgentCall call = AgentCall.of(step);
         if (step.meta("record_pending").map(LenientParser::isTrue).orElse(true))
             write(node, key, step, AgentResult.pending(time.now()));
@@ -91,7 +91,7 @@ final class HostOperations {
                 result -> {
                     if (result.isAsExpected(key.expectedExitCode()))
                         host.memory().remember(name(step), step);
-                    long number = document.nextCall(node);
+                    long number = cibManager.nextCall(node);
                     if (step.intervalMillis() > 0)
                         host.monitor(
                                 call,
@@ -119,7 +119,7 @@ final class HostOperations {
     }
 
     private void write(NodeRef node, TransitionKey key, Step step, AgentResult result) {
-        write(node, key, step, document.nextCall(node), result);
+        write(node, key, step, cibManager.nextCall(node), result);
     }
 
     private void write(NodeRef node, TransitionKey key, Step step, long call, AgentResult result) {
@@ -127,12 +127,12 @@ final class HostOperations {
         var history = operation.emptyHistory();
         switch (step.operation()) {
             case Task.CANCEL ->
-                    document.change(node, it -> it.removeEntry(history, cancelled(step)));
-            case Task.DELETE -> document.change(node, it -> it.removeHistory(name(step)));
+                    cibManager.change(node, it -> it.removeEntry(history, cancelled(step)));
+            case Task.DELETE -> cibManager.change(node, it -> it.removeHistory(name(step)));
             default -> {
                 var entries = operation.entries(node.name().value(), key, call, result);
                 remember(node, step, entries, key, result);
-                document.change(node, it -> it.replaceEntries(history, entries));
+                cibManager.change(node, it -> it.replaceEntries(history, entries));
             }
         }
     }
@@ -152,7 +152,7 @@ final class HostOperations {
     /// Replaces the histories of a host by what its controller remembers. Pending operations and cancelled monitors
     /// vanish, and an entry that a failure has replaced comes back.
     void rewriteHistories(SimulatedHost host) {
-        document.change(
+        cibManager.change(
                 host.name(), it -> it.rewriteHistories(history -> remembered(host, history)));
     }
 
@@ -202,11 +202,11 @@ final class HostOperations {
         boolean isFatal =
                 step.operation().equals(Task.STOP)
                         || (step.operation().equals(Task.START) && isStartFailureFatal());
-        document.change(node, it -> it.countFailure(operation, isFatal, time.now(), _ -> {}));
+        cibManager.change(node, it -> it.countFailure(operation, isFatal, time.now(), _ -> {}));
     }
 
     private boolean isStartFailureFatal() {
-        return CibValues.option(document.now(), "start-failure-is-fatal")
+        return CibValues.option(cibManager.current(), "start-failure-is-fatal")
                 .map(LenientParser::isTrue)
                 .orElse(true);
     }
@@ -218,7 +218,7 @@ final class HostOperations {
         String name = AgentAttributes.SCORE + resource;
         attributes
                 .promotionScore(node.name(), resource)
-                .ifPresent(score -> document.change(node, it -> it.setAttribute(name, score)));
+                .ifPresent(score -> cibManager.change(node, it -> it.setAttribute(name, score)));
     }
 
     /// A remote node is online while its connection, the resource of the same name, runs.
@@ -227,40 +227,40 @@ final class HostOperations {
         if (!resource.provider().equals("pacemaker") || !resource.type().equals("remote")) return;
         var node = new NodeRef(new NodeName(resource.id()), resource.id());
         if (step.operation().equals(Task.START))
-            document.change(node, it -> attributes.restore(node.name(), connected(it, true)));
+            cibManager.change(node, it -> attributes.restore(node.name(), connected(it, true)));
         // After a live migration of the connection its source is stopped, too.
         if (step.operation().equals(Task.STOP) && !runsElsewhere(resource.id()))
-            document.change(node, it -> connected(it, false));
+            cibManager.change(node, it -> connected(it, false));
     }
 
     /// Records that a remote node is connected or disconnected. Either way, it is then unknown which resources run there.
-    private static NodeRecord connected(NodeRecord node, boolean isConnected) {
+    private static NodeStateEditor connected(NodeStateEditor node, boolean isConnected) {
         return node.forget()
                 .set("remote_node", "true")
                 .set("in_ccm", Boolean.toString(isConnected));
     }
 
     private boolean runsElsewhere(String connection) {
-        return CibValues.clusterNodes(document.now()).keySet().stream()
-                .anyMatch(it -> ActiveOnHost.on(document.now(), it).contains(connection));
+        return CibValues.clusterNodes(cibManager.current()).keySet().stream()
+                .anyMatch(it -> ActiveOnHost.on(cibManager.current(), it).contains(connection));
     }
 
     /// Corrects the fail counts after false alarms, as the scheduler daemon does when the cluster is idle.
     void correctFailCounts(Cib cib) {
-        if (!hasAskedAgain) return;
+        if (!hasRetriedMonitor) return;
         for (UnconfirmedFailureState failure :
-                Scheduler.observe(cib, time.now(), Policy.CONTINUITY).alarms())
+                Scheduler.observe(cib, time.now(), Policy.CONTINUITY).unconfirmedFailures())
             if (failure instanceof UnconfirmedFailureState.Refuted refuted)
                 refuted.failCounts()
                         .forEach((name, count) ->
-                                document.change(
+                                cibManager.change(
                                         failure.node(),
                                         it -> it.setAttribute(name, count.toString())));
     }
 
     void forgetFailures(Step step) {
-        NodeRef node = document.node(new NodeName(step.target().orElseThrow().name()));
+        NodeRef node = cibManager.node(new NodeName(step.target().orElseThrow().name()));
         if (step.router().isEmpty()) hosts.apply(node.name()).memory().forgetFailure(name(step));
-        document.change(node, it -> it.removeFailures(name(step)));
+        cibManager.change(node, it -> it.removeFailures(name(step)));
     }
 }

@@ -40,7 +40,7 @@ public final class ResourceFaults {
         SimulatedHost source = cluster.host(host);
         // Abort a slow migration, or the dead guest would seem to be copied for minutes.
         var migration =
-                source.departure(resource)
+                source.outgoingMigration(resource)
                         .filter(it -> source.fault(it).orElse(null) instanceof Fault.Slow);
         if (migration.isPresent()) {
             source.abort(migration.get());
@@ -90,7 +90,7 @@ public final class ResourceFaults {
                     MigrationReport.ATTRIBUTE,
                     MigrationReport.format(
                             List.of(new AbortReason.Cancelled().report(it.transitionKey()))));
-            if (hasEffect) source.departure(resource).ifPresent(source::abort);
+            if (hasEffect) source.outgoingMigration(resource).ifPresent(source::abort);
         }
     }
 

@@ -134,7 +134,7 @@ final class SimulatedAgents {
     }
 
     /// Returns the results that the host's migration prechecks would have.
-    List<PrecheckResult> check(String resource, NodeName host) {
+    List<PrecheckResult> precheck(String resource, NodeName host) {
         var place = new Copy(resource, host);
         if (!missing.contains(place) && !missingDisks.contains(place)) return List.of();
         var vm = new Hypervisor.Guest(resource, Map.of("config", "/etc/vms/" + resource));

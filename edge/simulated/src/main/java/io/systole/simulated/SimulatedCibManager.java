@@ -6,7 +6,7 @@ import io.systole.cib.status.ResourceHistory;
 import io.systole.control.edit.CibValues;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
-import io.systole.simulator.NodeRecord;
+import io.systole.simulator.NodeStateEditor;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -21,7 +21,7 @@ final class SimulatedCibManager {
         present = first;
     }
 
-    Element now() {
+    Element current() {
         return present;
     }
 
@@ -53,11 +53,11 @@ final class SimulatedCibManager {
     }
 
     /// Changes the state of a node, which is added if there is none.
-    void change(NodeRef node, Consumer<NodeRecord> change) {
+    void change(NodeRef node, Consumer<NodeStateEditor> change) {
         Element made = Element.of("node_state", "id", node.id(), "uname", node.name().value());
         UnaryOperator<Element> changed =
                 state -> {
-                    var record = new NodeRecord(state);
+                    var record = new NodeStateEditor(state);
                     change.accept(record);
                     return record.freeze();
                 };
@@ -66,7 +66,7 @@ final class SimulatedCibManager {
                         "status", status -> TreeEdit.childWithId(status, made, changed)));
     }
 
-    void change(NodeName node, Consumer<NodeRecord> change) {
+    void change(NodeName node, Consumer<NodeStateEditor> change) {
         change(node(node), change);
     }
 

@@ -91,7 +91,7 @@ public final class SimulatedCluster implements Cluster {
                                 .with("have-quorum", "0"));
         time = new SimulatedTime(setup.start());
         resources =
-                Scheduler.observe(CibReader.understand(configuration), setup.start()).configured();
+                Scheduler.observe(CibReader.fromTree(configuration), setup.start()).configured();
         remoteNodes = RemoteNodes.in(configuration);
         var attributes = new AgentAttributes(configuration);
         running = new ActualResources(Set.copyOf(resources.single()), () -> facts().wake());
@@ -109,7 +109,7 @@ public final class SimulatedCluster implements Cluster {
                         remoteNodes,
                         services,
                         setup.seed());
-        for (NodeName name : CibValues.hosts(document.now()).keySet())
+        for (NodeName name : CibValues.hosts(document.current()).keySet())
             hosts.put(name, new SimulatedHost(name, time, agents, setup.faults()));
         var operations = new HostOperations(this::host, document, time, resources, attributes);
         controller = new SimulatedController(this, operations, time, setup.scheduling());
@@ -142,7 +142,7 @@ public final class SimulatedCluster implements Cluster {
 
     @Override
     public Element document() {
-        return document.now();
+        return document.current();
     }
 
     @Override
@@ -235,8 +235,8 @@ public final class SimulatedCluster implements Cluster {
                 && !orphans.exist()
                 && !facts.isBusy()
                 && !services.isAnyAwaited()
-                && hosts.values().stream().noneMatch(SimulatedHost::hasNews)
-                && hosts.values().stream().allMatch(membership::isKnown);
+                && hosts.values().stream().noneMatch(SimulatedHost::hasPendingMonitorResult)
+                && hosts.values().stream().allMatch(membership::isStateNoticed);
     }
 
     /// Returns when the scheduler wants to be called again even if nothing changes.
@@ -252,12 +252,13 @@ public final class SimulatedCluster implements Cluster {
 
     @Override
     public ClusterReply change(Element basis, Element changed) {
-        if (!CibValues.isSame(basis, document.now()))
+        if (!CibValues.hasSameConfiguration(basis, document.current()))
             return new ClusterReply.Refused("the configuration has changed meanwhile");
-        if (CibValues.isSame(document.now(), changed)) return ClusterReply.ACCEPTED;
-        Element status = document.now().child("status").orElseGet(() -> Element.of("status"));
+        if (CibValues.hasSameConfiguration(document.current(), changed))
+            return ClusterReply.ACCEPTED;
+        Element status = document.current().child("status").orElseGet(() -> Element.of("status"));
         document.configure(
-                document.now().withChildren(CibValues.withStatus(changed, status).children()));
+                document.current().withChildren(CibValues.withStatus(changed, status).children()));
         controller.changed();
         return ClusterReply.ACCEPTED;
     }
@@ -320,7 +321,7 @@ public final class SimulatedCluster implements Cluster {
 
     @Override
     public HostPrechecks prechecks() {
-        return daemons.map(it -> it.checks(resources.machines())).orElse(HostPrechecks.NONE);
+        return daemons.map(it -> it.prechecks(resources.vms())).orElse(HostPrechecks.NONE);
     }
 
     @Override
@@ -349,7 +350,7 @@ public final class SimulatedCluster implements Cluster {
 
     @Override
     public void repeatPrechecks() {
-        facts.lookNow();
+        facts.scanNow();
     }
 
     @Override

@@ -132,7 +132,7 @@ final class SimulatedController {
         number++;
         calls++;
         isOutdated = false;
-        var cib = CibReader.understand(cluster.document());
+        var cib = CibReader.fromTree(cluster.document());
         TransitionGraph graph = scheduling.decide(cib, time.now(), number);
         recheck =
                 graph.header("recheck-by")

@@ -87,14 +87,14 @@ final class SimulatedDaemons {
                 .supervisor();
     }
 
-    HostPrechecks checks(List<String> vms) {
+    HostPrechecks prechecks(List<String> vms) {
         var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
         var boots = new TreeMap<String, String>();
         for (SimulatedHost host : hosts) {
             if (!host.isUp()) continue;
             boots.put(host.name().value(), Integer.toString(host.boots()));
             List<PrecheckResult> found =
-                    vms.stream().flatMap(vm -> agents.check(vm, host.name()).stream()).toList();
+                    vms.stream().flatMap(vm -> agents.precheck(vm, host.name()).stream()).toList();
             if (!found.isEmpty()) results.put(host.name(), found);
         }
         return new HostPrechecks(

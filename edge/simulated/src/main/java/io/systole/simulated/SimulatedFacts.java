@@ -22,8 +22,8 @@ import java.util.Set;
 /// Simulates how `systoled` publishes the [HostFact]s of each host, such as stray guests and missing disks. Nothing is
 /// published before [#start].
 public final class SimulatedFacts {
-    private static final Duration NEXT_LOOK = Duration.ofSeconds(2);
-    private static final Duration WHILE_REPORTED = Duration.ofSeconds(30);
+    private static final Duration CONFIRMATION_DELAY = Duration.ofSeconds(2);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(30);
 
     private final SimulatedCluster cluster;
     private final SimulatedTime time;
@@ -33,7 +33,7 @@ public final class SimulatedFacts {
     private Optional<Duration> delay = Optional.empty();
     private Policy policy = Policy.CONTINUITY;
     private String policyEpoch = "unread";
-    private boolean isLookDue;
+    private boolean isScanDue;
     private boolean isRenewalDue;
     private boolean isConfirmationDue;
 
@@ -57,26 +57,26 @@ public final class SimulatedFacts {
 
     /// Whether a change is yet to be reported.
     boolean isBusy() {
-        return isLookDue || isConfirmationDue;
+        return isScanDue || isConfirmationDue;
     }
 
     void wake() {
-        if (isLookDue || delay.isEmpty()) return;
-        isLookDue = true;
+        if (isScanDue || delay.isEmpty()) return;
+        isScanDue = true;
         time.after(
                 delay.get(),
                 () -> {
-                    isLookDue = false;
-                    look();
+                    isScanDue = false;
+                    scan();
                 });
     }
 
     /// Scans all hosts at once, as when a command requests new prechecks.
-    void lookNow() {
-        if (delay.isPresent()) look();
+    void scanNow() {
+        if (delay.isPresent()) scan();
     }
 
-    private void look() {
+    private void scan() {
         var now =
                 new Snapshot(
                         cluster.document(), time.now(), named -> named.orElse(Policy.CONTINUITY));
@@ -85,25 +85,25 @@ public final class SimulatedFacts {
             if (!host.isUp()) frozen.remove(name);
             if (!host.isUp() || frozen.contains(name)) finders.remove(name);
             else if (CibValues.isOnline(now.document(), name) && !cluster.isRemote(name))
-                look(now, name);
+                scan(now, name);
         }
         if (!isRenewalDue && finders.values().stream().anyMatch(it -> !it.reports().isEmpty())) {
             isRenewalDue = true;
             time.after(
-                    WHILE_REPORTED,
+                    RENEWAL_INTERVAL,
                     () -> {
                         isRenewalDue = false;
-                        look();
+                        scan();
                     });
         }
     }
 
-    private void look(Snapshot now, NodeName host) {
+    private void scan(Snapshot now, NodeName host) {
         var defects = new ArrayList<HostFact>();
         var names = new LinkedHashMap<String, GuestName>();
         var domains = new HashMap<String, StrayFinder.State>();
-        for (String vm : cluster.resources().machines()) {
-            for (PrecheckResult result : agents.check(vm, host))
+        for (String vm : cluster.resources().vms()) {
+            for (PrecheckResult result : agents.precheck(vm, host))
                 if (result instanceof PrecheckResult.Lacks(_, var kind, var subject))
                     new MigrationProblem(vm, host, kind, subject).asFact().ifPresent(defects::add);
             if (!cluster.running().isThere(vm, host)) continue;
@@ -115,10 +115,10 @@ public final class SimulatedFacts {
                             : StrayFinder.State.PAUSED);
         }
         StrayFinder finder = finders.computeIfAbsent(host, StrayFinder::new);
-        finder.look(now, names, domains);
-        if (finder.awaitsConfirmation()) finder.look(now, names, domains);
+        finder.update(now, names, domains);
+        if (finder.awaitsConfirmation()) finder.update(now, names, domains);
         if (finder.awaitsConfirmation() && !domains.containsValue(StrayFinder.State.PAUSED))
-            lookAgain();
+            scanAgain();
 
         var facts = new ArrayList<HostFact>(finder.reports());
         if (!defects.isEmpty() && isContinuity(now)) facts.addAll(defects);
@@ -135,14 +135,14 @@ public final class SimulatedFacts {
         return policy == Policy.CONTINUITY;
     }
 
-    private void lookAgain() {
+    private void scanAgain() {
         if (isConfirmationDue) return;
         isConfirmationDue = true;
         time.after(
-                NEXT_LOOK,
+                CONFIRMATION_DELAY,
                 () -> {
                     isConfirmationDue = false;
-                    look();
+                    scan();
                 });
     }
 }

@@ -188,7 +188,7 @@ public final class SimulatedHost {
                 () -> end.accept(() -> isKilled ? killed(running) : ended(running, fault)));
     }
 
-    Optional<Call> departure(String resource) {
+    Optional<Call> outgoingMigration(String resource) {
         return calls.stream()
                 .filter(it ->
                         it.call().is(Task.MIGRATE_TO) && it.call().resource().equals(resource))
@@ -285,7 +285,7 @@ public final class SimulatedHost {
     }
 
     /// Whether a monitor is yet to report a change.
-    boolean hasNews() {
+    boolean hasPendingMonitorResult() {
         return monitors.values().stream().anyMatch(it -> it.dueRuns > 0);
     }
 

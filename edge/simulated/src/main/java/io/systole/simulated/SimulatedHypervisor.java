@@ -34,7 +34,7 @@ record SimulatedHypervisor(
 
     /// Returns the guest's running `migrate_to`, unless its agent hangs and so has not begun to copy.
     private Optional<SimulatedHost.Call> copying(Guest guest) {
-        return host.departure(guest.resource())
+        return host.outgoingMigration(guest.resource())
                 .filter(it -> !(host.fault(it).orElse(null) instanceof Fault.Hangs));
     }
 

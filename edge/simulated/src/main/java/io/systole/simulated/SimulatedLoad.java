@@ -45,7 +45,7 @@ public final class SimulatedLoad {
 
     /// Records when each VM arrives on another host. Call this after each change.
     void notice() {
-        for (String vm : cluster.resources().machines())
+        for (String vm : cluster.resources().vms())
             cluster.running()
                     .host(vm)
                     .ifPresent(host ->
@@ -62,7 +62,7 @@ public final class SimulatedLoad {
         Instant at = cluster.now().truncatedTo(ChronoUnit.MINUTES);
         var primitives = new HashMap<String, Element>();
         CibValues.entries(cluster.document(), "resources")
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .filter(it -> it.is("primitive"))
                 .forEach(it -> primitives.put(it.id(), it));
         var nodes = new HashMap<String, Element>();
@@ -82,7 +82,7 @@ public final class SimulatedLoad {
     private LoadReport report(
             NodeName host, Element node, Map<String, Element> primitives, Instant at) {
         var vms = new ArrayList<LoadReport.Vm>();
-        for (String vm : cluster.resources().machines()) {
+        for (String vm : cluster.resources().vms()) {
             Place place = places.get(vm);
             Element primitive = primitives.get(vm);
             if (place == null || primitive == null || !place.host().equals(host)) continue;

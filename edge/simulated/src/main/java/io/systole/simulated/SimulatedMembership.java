@@ -5,7 +5,7 @@ import io.systole.control.quorum.Votes;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.PastFencing;
 import io.systole.model.NodeName;
-import io.systole.simulator.NodeRecord;
+import io.systole.simulator.NodeStateEditor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ public final class SimulatedMembership {
 
     private final SimulatedCluster cluster;
     private final SimulatedTime time;
-    private final SimulatedCibManager document;
+    private final SimulatedCibManager cibManager;
     private final SimulatedController controller;
     private final OrphanedMigrations orphans;
     private final AgentAttributes attributes;
@@ -52,13 +52,13 @@ public final class SimulatedMembership {
     SimulatedMembership(
             SimulatedCluster cluster,
             SimulatedTime time,
-            SimulatedCibManager document,
+            SimulatedCibManager cibManager,
             SimulatedController controller,
             OrphanedMigrations orphans,
             AgentAttributes attributes) {
         this.cluster = cluster;
         this.time = time;
-        this.document = document;
+        this.cibManager = cibManager;
         this.controller = controller;
         this.orphans = orphans;
         this.attributes = attributes;
@@ -84,7 +84,7 @@ public final class SimulatedMembership {
 
     private void noticeLoss(NodeName name) {
         if (cluster.host(name).isUp() || !isMember(name)) return;
-        document.change(name, it -> setOnline(name, it, false));
+        cibManager.change(name, it -> setOnline(name, it, false));
         if (cluster.isRemote(name)) cluster.resourceFaults().crash(name.value());
         updateQuorum();
         controller.lost(name);
@@ -125,7 +125,7 @@ public final class SimulatedMembership {
     }
 
     private void recordJoin(NodeName name) {
-        document.change(
+        cibManager.change(
                 name,
                 it ->
                         attributes.restore(
@@ -133,16 +133,16 @@ public final class SimulatedMembership {
         controller.hostJoined();
     }
 
-    private NodeRecord setDown(NodeName name, NodeRecord state) {
+    private NodeStateEditor setDown(NodeName name, NodeStateEditor state) {
         return setOnline(name, state.forget(), false)
                 .setExpected(false)
                 .set(ORIGIN, "peer_update_callback");
     }
 
     /// A remote node has no controller that joins.
-    private NodeRecord setOnline(NodeName name, NodeRecord state, boolean isOnline) {
+    private NodeStateEditor setOnline(NodeName name, NodeStateEditor state, boolean isOnline) {
         boolean isRemote =
-                CibValues.nodeState(document.now(), name)
+                CibValues.nodeState(cibManager.current(), name)
                         .flatMap(it -> it.attribute("remote_node"))
                         .isPresent();
         return isRemote
@@ -154,7 +154,7 @@ public final class SimulatedMembership {
     public void shutDown(NodeName host) {
         if (!isMember(host)) return;
         String now = Long.toString(time.now().getEpochSecond());
-        document.change(host, it -> it.setAttribute("shutdown", now));
+        cibManager.change(host, it -> it.setAttribute("shutdown", now));
         controller.changed();
         if (cluster.isRemote(host)) leaveWhenDisconnected(host);
     }
@@ -182,7 +182,7 @@ public final class SimulatedMembership {
                     cluster.running().losePower(name, time.now());
                     orphans.notice();
                     // Unlike after fencing, the section for its histories stays.
-                    document.change(name, it -> setDown(name, it).addHistorySection());
+                    cibManager.change(name, it -> setDown(name, it).addHistorySection());
                     if (rebooting.remove(name)) boot(name);
                     updateQuorum();
                     if (controller.coordinator().filter(name::equals).isPresent()) {
@@ -222,12 +222,12 @@ public final class SimulatedMembership {
     }
 
     private void elect(NodeName host) {
-        document.write(document.now().with("dc-uuid", document.node(host).id()));
+        cibManager.write(cibManager.current().with("dc-uuid", cibManager.node(host).id()));
         controller.elected(host);
     }
 
     boolean isMember(NodeName name) {
-        return CibValues.isOnline(document.now(), name);
+        return CibValues.isOnline(cibManager.current(), name);
     }
 
     Votes votes() {
@@ -241,7 +241,7 @@ public final class SimulatedMembership {
         int all = clusterNodes().size();
         if (clusterNodes().stream().allMatch(it -> cluster.host(it).isUp())) waitsForAll = false;
         boolean hasQuorum = all <= 2 ? members > 0 && !waitsForAll : members * 2 > all;
-        document.write(document.now().with("have-quorum", hasQuorum ? "1" : "0"));
+        cibManager.write(cibManager.current().with("have-quorum", hasQuorum ? "1" : "0"));
     }
 
     /// Makes all further attempts to fence a host fail.
@@ -270,7 +270,7 @@ public final class SimulatedMembership {
                         losePower(target);
                         if (!action.equals("off")) boot(target);
                     }
-                    document.change(
+                    cibManager.change(
                             target, it -> setDown(target, it).set(ORIGIN, "send_stonith_update"));
                     updateQuorum();
                     whenEnded.accept(true);
@@ -286,7 +286,7 @@ public final class SimulatedMembership {
     }
 
     /// Whether the cluster has noticed that the host is up or down.
-    boolean isKnown(SimulatedHost host) {
+    boolean isStateNoticed(SimulatedHost host) {
         if (cluster.isRemote(host.name()) && host.isUp()) return true;
         return host.isUp() ? isMember(host.name()) : !isMember(host.name()) && !isBooting(host);
     }
@@ -297,7 +297,7 @@ public final class SimulatedMembership {
 
     void confirmOff(NodeName host) {
         fencings.add(new PastFencing(host, FenceAction.OFF, Optional.empty(), time.now(), true));
-        document.change(host, it -> setDown(host, it));
+        cibManager.change(host, it -> setDown(host, it));
         controller.changed();
     }
 

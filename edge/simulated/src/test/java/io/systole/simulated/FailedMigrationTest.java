@@ -81,12 +81,12 @@ class FailedMigrationTest {
         cluster.membership().killController(N3);
         pass(60);
 
-        assertEquals(1, view().doubts("db").size());
+        assertEquals(1, view().uncertainVms("db").size());
         assertUntouchedOn(N2);
         cluster.resourceFaults().restoreDefinition("db", N2);
         cluster.cleanUp("db");
         pass(60);
-        assertEquals(List.of(), view().doubts("db"));
+        assertEquals(List.of(), view().uncertainVms("db"));
         assertUntouchedOn(N2);
     }
 
@@ -123,7 +123,7 @@ class FailedMigrationTest {
         setRole("Started");
         pass(120);
 
-        assertEquals(List.of(), view().doubts("db"));
+        assertEquals(List.of(), view().uncertainVms("db"));
         assertEquals(1, cluster.running().hosts("db").size());
     }
 
@@ -258,7 +258,7 @@ class FailedMigrationTest {
     }
 
     private int stops(String vm) {
-        return cluster.running().measured(vm, cluster.now()).stops();
+        return cluster.running().counters(vm, cluster.now()).stops();
     }
 
     private String whyNot() {

@@ -412,7 +412,7 @@ class HostFactsTest {
             }
         Instant end = with.now();
         assertEquals(without.transitions(), with.transitions());
-        assertEquals(without.running().measured("db", end), with.running().measured("db", end));
+        assertEquals(without.running().counters("db", end), with.running().counters("db", end));
     }
 
     // ---- Parts.
@@ -482,7 +482,7 @@ class HostFactsTest {
     private void pass(int seconds) {
         for (int passed = 0; passed < seconds; passed += 5) {
             cluster.runTo(cluster.now().plusSeconds(5));
-            if (PendingChanges.isAwaited(cluster.document()))
+            if (PendingChanges.hasUnfinishedRequests(cluster.document()))
                 PendingChanges.due(view()).ifPresent(it -> change(_ -> it));
         }
     }
@@ -497,7 +497,7 @@ class HostFactsTest {
     private void assertUnderControlOn(NodeName host) {
         assertRunsOn(host);
         assertTrue(cluster.host(host).watches("db"));
-        assertEquals(List.of(), view().doubts("db"));
+        assertEquals(List.of(), view().uncertainVms("db"));
         assertFalse(CibWriter.write(cluster.document()).matches("(?s).*db (running|hidden) .*"));
     }
 

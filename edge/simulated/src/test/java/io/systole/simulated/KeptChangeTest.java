@@ -86,7 +86,7 @@ class KeptChangeTest {
                 migrationFails = event == Event.FAILED_MIGRATION;
                 var changed = document;
                 for (SimulatedHost other : cluster.hosts())
-                    changed = Drain.endAlone(changed, other.name());
+                    changed = Drain.endWithoutReturn(changed, other.name());
                 cluster.change(document, Drain.begin(changed, host, cluster.now()));
             }
             case FALSE_ALARM -> cluster.resourceFaults().falseAlarm("db");
@@ -105,7 +105,7 @@ class KeptChangeTest {
     }
 
     private ResourceCounters counted(String resource) {
-        return cluster.running().measured(resource, cluster.now());
+        return cluster.running().counters(resource, cluster.now());
     }
 
     private void play(Event event) {
@@ -127,7 +127,7 @@ class KeptChangeTest {
         for (Policy policy : Policy.values())
             assertFalse(
                     LiveScheduler.decide(
-                                    CibReader.understand(cluster.document()),
+                                    CibReader.fromTree(cluster.document()),
                                     cluster.now(),
                                     policy,
                                     1,
@@ -139,7 +139,7 @@ class KeptChangeTest {
 
     private boolean isReportedAsKept() {
         return Scheduler.observe(
-                        CibReader.understand(cluster.document()), cluster.now(), Policy.CONTINUITY)
+                        CibReader.fromTree(cluster.document()), cluster.now(), Policy.CONTINUITY)
                 .primitives()
                 .stream()
                 .anyMatch(PrimitiveState::keptAfterChange);
@@ -223,7 +223,7 @@ class KeptChangeTest {
         play(Event.NOTHING);
         assertFalse(
                 cluster.document()
-                        .everything()
+                        .selfAndDescendants()
                         .anyMatch(it ->
                                 it.id().contains("monitor_30001")
                                         || it.attribute("operation_key", "")

@@ -293,7 +293,7 @@ class LongMigrationTest {
         follow(cluster, 60, () -> {});
 
         assertEquals(Optional.of(N2), cluster.coordinator());
-        assertTrue(cluster.host(N2).departure("big").isPresent());
+        assertTrue(cluster.host(N2).outgoingMigration("big").isPresent());
         assertEquals(List.of(), OperationHistories.of(cluster.document()).migrations("big"));
         assertEquals(transitions, cluster.transitions());
         follow(cluster, 600, () -> {});

@@ -93,7 +93,7 @@ class MonitorRetryTest {
         for (Policy policy : Policy.values())
             assertFalse(
                     Scheduler.schedule(
-                                    CibReader.understand(cluster.document()), cluster.now(), policy)
+                                    CibReader.fromTree(cluster.document()), cluster.now(), policy)
                             .graph()
                             .hasWork());
     }
@@ -116,7 +116,7 @@ class MonitorRetryTest {
         assertEquals(List.of(HOME), cluster.running().hosts("db"));
         assertFalse(
                 Scheduler.schedule(
-                                CibReader.understand(cluster.document()),
+                                CibReader.fromTree(cluster.document()),
                                 cluster.now(),
                                 Policy.PACEMAKER)
                         .graph()
@@ -259,7 +259,7 @@ class MonitorRetryTest {
         assertEquals(List.of(), started());
         var monitor =
                 cluster.document()
-                        .everything()
+                        .selfAndDescendants()
                         .filter(it -> it.id().equals("db_monitor_3600000"))
                         .findFirst()
                         .orElseThrow();

@@ -212,7 +212,7 @@ class OfficeRecoveryIT {
 
         Map<String, NodeName> places() {
             var places = new TreeMap<String, NodeName>();
-            for (String vm : cluster.resources().machines())
+            for (String vm : cluster.resources().vms())
                 places.put(vm, cluster.running().host(vm).orElseThrow());
             return places;
         }
@@ -233,8 +233,8 @@ class OfficeRecoveryIT {
         Map<String, Duration> downtimes() {
             pass(WATCHED);
             var downtimes = new TreeMap<String, Duration>();
-            for (String vm : cluster.resources().machines()) {
-                var counters = cluster.running().measured(vm, cluster.now());
+            for (String vm : cluster.resources().vms()) {
+                var counters = cluster.running().counters(vm, cluster.now());
                 if (counters.outages() > 0) downtimes.put(vm, counters.interruption());
             }
             return downtimes;
@@ -249,8 +249,8 @@ class OfficeRecoveryIT {
             for (int seconds = 0; !condition.getAsBoolean(); seconds++) {
                 assertTrue(seconds < 3600, "it never happens");
                 cluster.runTo(cluster.now().plusSeconds(1));
-                if (cluster.document() == followed || !PendingChanges.isAwaited(cluster.document()))
-                    continue;
+                if (cluster.document() == followed
+                        || !PendingChanges.hasUnfinishedRequests(cluster.document())) continue;
                 followed = cluster.document();
                 var view =
                         ClusterView.withoutAdvice(

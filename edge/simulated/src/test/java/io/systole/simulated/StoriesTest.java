@@ -116,7 +116,7 @@ class StoriesTest {
     /// Adds the finished operations of VMs, as the histories show them.
     private void addOperations(Element document) {
         for (Element state : document.child("status").orElseThrow().children()) {
-            state.everything()
+            state.selfAndDescendants()
                     .filter(entry -> entry.is("lrm_rsc_op"))
                     .filter(entry -> TASKS.contains(entry.attribute("operation", "")))
                     .filter(entry -> !entry.attribute("op-status", "").equals("-1"))

@@ -11,7 +11,7 @@ import io.systole.cib.xml.ReadResult;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
 import io.systole.control.history.CibUpdate;
-import io.systole.control.history.ClusterEvents;
+import io.systole.control.history.ClusterEventFinder;
 import io.systole.control.history.HistoryBuilder;
 import io.systole.control.history.JournalEntry;
 import io.systole.control.history.Movement;
@@ -386,7 +386,7 @@ class SupervisedMigrationTest {
         if (hasDaemons) made.startDaemons();
         made.powerOn();
         made.runTo(made.now().plusSeconds(120));
-        var reported = new ClusterEvents(made.document(), made.now());
+        var reported = new ClusterEventFinder(made.document(), made.now());
         made.watch(changed -> {
             reported.after(changed, made.now()).forEach(it -> events.add(it.message()));
             history.accept(new JournalEntry(made.now(), new CibUpdate(changed, Optional.empty())));
@@ -422,7 +422,7 @@ class SupervisedMigrationTest {
         pass(700);
         assertEquals(Optional.of(N2), cluster.running().host("big"));
         assertEquals(count, attempts.size());
-        assertEquals(0, cluster.running().measured("big", cluster.now()).stops());
+        assertEquals(0, cluster.running().counters("big", cluster.now()).stops());
     }
 
     private void assertReported(String part) {

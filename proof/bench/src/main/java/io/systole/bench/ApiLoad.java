@@ -30,7 +30,7 @@ public final class ApiLoad {
     private static final int CLIENTS = 20;
     private static final Duration WARMING = Duration.ofSeconds(10);
     private static final Duration BETWEEN_READS = Duration.ofSeconds(1);
-    private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_QUERIES = Duration.ofSeconds(1);
     private static final Duration BETWEEN_CHANGES = Duration.ofSeconds(10);
     private static final Pattern HOST =
             Pattern.compile("\"name\":\"([^\"]+)\",\"state\":\"active\"");
@@ -98,7 +98,7 @@ public final class ApiLoad {
         for (int i = 0; i < LISTENERS; i++) threads.add(start(this::read));
         for (int i = 0; i < CLIENTS; i++) {
             int number = i;
-            threads.add(start(() -> ask(hosts, vms, number)));
+            threads.add(start(() -> requestPlans(hosts, vms, number)));
         }
         threads.add(start(() -> drainAndRefill(hosts.getLast())));
         threads.add(start(this::watchMemory));
@@ -142,7 +142,7 @@ public final class ApiLoad {
     }
 
     /// Requests plans, varied so that nearly every query is a new one.
-    private void ask(List<String> hosts, List<String> vms, int number)
+    private void requestPlans(List<String> hosts, List<String> vms, int number)
             throws IOException, InterruptedException {
         for (int i = number; !isOver(); i += CLIENTS) {
             String host = hosts.get(i % hosts.size());
@@ -153,7 +153,7 @@ public final class ApiLoad {
             long began = System.nanoTime();
             send("POST", "/v1/plan", query);
             add(plans, began);
-            Thread.sleep(BETWEEN_QUESTIONS);
+            Thread.sleep(BETWEEN_QUERIES);
         }
     }
 

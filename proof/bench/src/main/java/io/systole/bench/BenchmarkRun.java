@@ -36,9 +36,9 @@ final class BenchmarkRun {
         return Scheduler.schedule(cib, now(cib), Policy.PACEMAKER);
     }
 
-    SimulationReport play(Cib cib, Depth depth) {
+    SimulationReport simulate(Cib cib, Depth depth) {
         var time = new SimulationRequest.EffectiveTime.OfDocument();
-        return Simulation.play(
+        return Simulation.run(
                 new SimulationRequest(
                         cib, depth, time, List.of(), List.of(), Policy.PACEMAKER, now(cib)));
     }

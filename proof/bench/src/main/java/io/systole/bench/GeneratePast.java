@@ -58,7 +58,8 @@ public final class GeneratePast {
         Element document = GeneratedCib.of(ClusterShape.of(4, 50));
         cluster =
                 new SimulatedCluster(
-                        Drain.endAlone(document, CibValues.hosts(document).lastEntry().getKey()),
+                        Drain.endWithoutReturn(
+                                document, CibValues.hosts(document).lastEntry().getKey()),
                         setup);
     }
 
@@ -81,7 +82,7 @@ public final class GeneratePast {
                     var out =
                             arguments[1].equals("gz")
                                     ? new GZIPOutputStream(file)
-                                    : Bzip2.packing(file, BLOCK_SIZE)) {
+                                    : Bzip2.compressing(file, BLOCK_SIZE)) {
                 out.write(text.getBytes(UTF_8));
             }
         }
@@ -92,7 +93,7 @@ public final class GeneratePast {
     private List<String> round() {
         cluster.powerOn();
         settle();
-        List<String> vms = cluster.resources().machines();
+        List<String> vms = cluster.resources().vms();
         vms.forEach(cluster::cleanUp);
         settle();
         inputs.clear();
@@ -104,7 +105,8 @@ public final class GeneratePast {
                     cluster.document(),
                     Drain.begin(cluster.document(), host.name(), cluster.now()));
             settle();
-            cluster.change(cluster.document(), Drain.endAlone(cluster.document(), host.name()));
+            cluster.change(
+                    cluster.document(), Drain.endWithoutReturn(cluster.document(), host.name()));
             settle();
         }
         for (String vm : vms.subList(0, CLEANUPS)) {

@@ -34,7 +34,7 @@ public final class SendRequests {
                 var files = Files.list(Path.of(arguments[0]))) {
             greet(daemon);
             for (Path file : files.sorted().toList()) {
-                ask(daemon, Files.readAllBytes(file));
+                timeRequest(daemon, Files.readAllBytes(file));
                 Thread.sleep(Long.parseLong(arguments[1]));
             }
         }
@@ -51,7 +51,8 @@ public final class SendRequests {
         var _ = daemon.event(Duration.ofMillis(200));
     }
 
-    private static void ask(IpcClient daemon, byte[] request) throws MalformedMessageException {
+    private static void timeRequest(IpcClient daemon, byte[] request)
+            throws MalformedMessageException {
         long start = System.nanoTime();
         daemon.send(request);
         byte[] answer = daemon.event(TIMEOUT).orElseThrow();

@@ -78,6 +78,6 @@ public class StagesBenchmark {
 
     @Benchmark
     public SimulationReport simulate() {
-        return run.play(cib, Depth.EXECUTION);
+        return run.simulate(cib, Depth.EXECUTION);
     }
 }

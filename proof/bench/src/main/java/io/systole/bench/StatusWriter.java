@@ -8,7 +8,7 @@ import io.systole.model.OperationKey;
 import io.systole.model.ParameterDigest;
 import io.systole.model.Task;
 import io.systole.simulator.AgentResult;
-import io.systole.simulator.NodeRecord;
+import io.systole.simulator.NodeStateEditor;
 import io.systole.simulator.RecordedOperation;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +50,7 @@ final class StatusWriter {
                 Element.of("node_state", "id", id, "uname", GeneratedNames.host(host))
                         .adding(Element.of("lrm", "id", id).adding(Element.of("lrm_resources")));
         var node =
-                new NodeRecord(empty)
+                new NodeStateEditor(empty)
                         .setOnline(true)
                         .setExpected(true)
                         .set("crm-debug-origin", "do_state_transition");
@@ -69,7 +69,7 @@ final class StatusWriter {
         return next == layout.drained() ? (next + 1) % shape.hosts() : next;
     }
 
-    private void history(NodeRecord node, int host, GeneratedResource resource, boolean runs) {
+    private void history(NodeStateEditor node, int host, GeneratedResource resource, boolean runs) {
         if (runs) {
             record(node, host, resource, Task.START, 0, ExitCode.OK);
             record(
@@ -84,7 +84,7 @@ final class StatusWriter {
     }
 
     private void record(
-            NodeRecord node,
+            NodeStateEditor node,
             int host,
             GeneratedResource resource,
             Task task,

@@ -45,8 +45,8 @@ public final class WarmTiming {
     /// The returned number depends on everything that was computed, so that the compiler can't skip anything.
     private static IntSupplier work(BenchmarkRun run, String what) {
         return switch (what) {
-            case "plan" -> () -> run.render(run.play(run.read(), Depth.PLAN)).length();
-            case "simulate" -> () -> run.render(run.play(run.read(), Depth.EXECUTION)).length();
+            case "plan" -> () -> run.render(run.simulate(run.read(), Depth.PLAN)).length();
+            case "simulate" -> () -> run.render(run.simulate(run.read(), Depth.EXECUTION)).length();
             case "decide" -> {
                 var cib = run.read();
                 yield () -> run.schedule(cib).graph().hashCode();
@@ -59,7 +59,7 @@ public final class WarmTiming {
                                 .toList()
                                 .getLast()
                                 .name();
-                var cib = CibReader.understand(banned(original.root(), vm));
+                var cib = CibReader.fromTree(banned(original.root(), vm));
                 yield () -> {
                     var plan = run.schedule(cib);
                     return Advisor.of(plan).why(vm).size() + plan.explanation().choices(vm).size();

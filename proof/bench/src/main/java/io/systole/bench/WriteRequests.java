@@ -47,7 +47,7 @@ public final class WriteRequests {
                             .with("num_updates", "" + number);
             for (Policy policy : Policy.values()) {
                 String name = policy.toString();
-                String text = question(number, under(name, document));
+                String text = requestXml(number, withPolicy(name, document));
                 var frames =
                         MessageWriter.request(
                                 HeaderLayout.UNTIL_3_0_0, number, text, SendRequests.BUFFER_SIZE);
@@ -75,7 +75,7 @@ public final class WriteRequests {
                 List.of());
     }
 
-    private static Element under(String policy, Element document) {
+    private static Element withPolicy(String policy, Element document) {
         return document.changingChild(
                 "configuration",
                 all ->
@@ -92,7 +92,7 @@ public final class WriteRequests {
     }
 
     /// Returns the XML of a request, without indentation, as a controller sends it.
-    private static String question(int number, Element document) {
+    private static String requestXml(int number, Element document) {
         return ("<q t=\"crmd\" subt=\"request\" crm_task=\"pe_calc\" crm_sys_to=\"pengine\" crm_sys_from=\"crmd\""
                         + " reference=\"%d\" version=\"%s\"><crm_xml>%s</crm_xml></q>")
                 .formatted(

@@ -80,6 +80,6 @@ class GeneratedCibTest {
 
     private static SimulationReport play(ClusterShape shape) {
         var run = new BenchmarkRun(GeneratedCib.text(shape).getBytes(StandardCharsets.UTF_8));
-        return run.play(run.read(), Depth.EXECUTION);
+        return run.simulate(run.read(), Depth.EXECUTION);
     }
 }

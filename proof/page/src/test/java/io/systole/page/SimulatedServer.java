@@ -43,7 +43,7 @@ final class SimulatedServer implements AutoCloseable {
                 new DevSession(document, "test", new ClockSpeed.Times(speed), 1, Thread::sleep);
         try (var server = session.serve(0)) {
             url.complete(server.url());
-            return session.converse(keyboard, false, _ -> {});
+            return session.runInteractive(keyboard, false, _ -> {});
         }
     }
 

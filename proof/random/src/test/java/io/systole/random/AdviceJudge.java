@@ -132,12 +132,12 @@ final class AdviceJudge {
 
     private Schedule plan(AdvisedShell state) {
         return Scheduler.schedule(
-                CibReader.understand(state.cib()), original.input().now(), state.policy());
+                CibReader.fromTree(state.cib()), original.input().now(), state.policy());
     }
 
     private static Stream<Element> constraints(AdvisedShell state) {
         return state.cib()
-                .everything()
+                .selfAndDescendants()
                 .filter(it -> it.is("constraints"))
                 .flatMap(it -> it.children().stream());
     }
@@ -206,7 +206,7 @@ final class AdviceJudge {
     }
 
     private static List<String> testedAttributes(Element element) {
-        return element.everything()
+        return element.selfAndDescendants()
                 .flatMap(it ->
                         it
                                 .attribute(it.is("expression") ? "attribute" : "score-attribute")
@@ -231,7 +231,7 @@ final class AdviceJudge {
         AdvisedShell result = applied(commands).orElseThrow();
         Schedule plan = plan(result);
         return advice.works().test(plan)
-                && plan.stays().size() <= full.stays().size()
+                && plan.heldResources().size() <= full.heldResources().size()
                 && broken(plan, result).isEmpty()
                 && drains.blockedBy(plan).isEmpty();
     }

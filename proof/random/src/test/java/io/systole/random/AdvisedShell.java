@@ -61,7 +61,7 @@ record AdvisedShell(Element cib, Policy policy) {
             case "crm_resource --clear" ->
                     without(it ->
                             it.id().startsWith("cli-")
-                                    && it.everything()
+                                    && it.selfAndDescendants()
                                             .anyMatch(part -> part.is("date_expression")));
             case "systole pin" -> preferred(words, "INFINITY");
             case "systole migrate", "systole relocate" -> preferred(words, "100000");
@@ -176,7 +176,7 @@ record AdvisedShell(Element cib, Policy policy) {
     }
 
     private Element after(Modification event) {
-        return Simulation.modified(CibReader.understand(cib), List.of(event), Instant.EPOCH).root();
+        return Simulation.modified(CibReader.fromTree(cib), List.of(event), Instant.EPOCH).root();
     }
 
     /// Deletes it, whether it is permanent or transient.

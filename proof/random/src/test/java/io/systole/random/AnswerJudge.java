@@ -110,7 +110,7 @@ final class AnswerJudge {
     /// An operation that is simulated at an earlier time than the recorded ones does not count.
     static Instant afterHistory(Cib cib) {
         return cib.root()
-                .everything()
+                .selfAndDescendants()
                 .map(it ->
                         Instant.ofEpochSecond(
                                 LenientParser.integer(it.attribute("last-rc-change", "")).orElse(0)
@@ -250,7 +250,7 @@ final class AnswerJudge {
                 };
         return holds
                 || (transitions > 1
-                        && !goal.isToSpare()
+                        && !goal.avoidsInterruption()
                         && comesTrue(goal, input.with(after), transitions - 1));
     }
 

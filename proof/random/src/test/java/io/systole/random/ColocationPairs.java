@@ -67,7 +67,7 @@ record ColocationPairs(Element cib) {
         if (id.isEmpty()) return List.of();
         List<String> members =
                 cib.child("configuration").stream()
-                        .flatMap(Element::everything)
+                        .flatMap(Element::selfAndDescendants)
                         .flatMap(it ->
                                 it.is("tag") && it.id().equals(id)
                                         ? it.children("obj_ref")

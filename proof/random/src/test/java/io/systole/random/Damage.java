@@ -88,7 +88,7 @@ final class Damage {
     }
 
     private static boolean isWithin(Element outer, Element inner) {
-        return outer.everything().anyMatch(element -> element == inner);
+        return outer.selfAndDescendants().anyMatch(element -> element == inner);
     }
 
     private static Element exchange(Element root, Element one, Element other) {

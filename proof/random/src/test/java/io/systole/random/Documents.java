@@ -69,7 +69,7 @@ public final class Documents {
 
     /// All elements, in document order.
     public static List<Element> all(Element root) {
-        return root.everything().toList();
+        return root.selfAndDescendants().toList();
     }
 
     /// Replaces one element, found by identity, with others or with none.

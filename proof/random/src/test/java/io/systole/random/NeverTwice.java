@@ -73,11 +73,11 @@ final class NeverTwice {
         var entries =
                 report.input()
                         .root()
-                        .everything()
+                        .selfAndDescendants()
                         .filter(element ->
                                 element.is("node_state")
                                         && element.attribute("uname", "").equals(home))
-                        .flatMap(Element::everything)
+                        .flatMap(Element::selfAndDescendants)
                         .filter(element ->
                                 element.is("lrm_resource") && element.id().equals(resource))
                         .flatMap(element -> element.children("lrm_rsc_op"))
@@ -166,7 +166,7 @@ final class NeverTwice {
     private long countOf(String id) {
         return report.input()
                 .root()
-                .everything()
+                .selfAndDescendants()
                 .filter(element -> element.is("primitive") && element.id().equals(id))
                 .count();
     }
@@ -175,7 +175,7 @@ final class NeverTwice {
     private boolean isSet(String name, String value) {
         return report.input()
                 .root()
-                .everything()
+                .selfAndDescendants()
                 .anyMatch(element ->
                         element.attribute(name, "").equals(value)
                                 || (element.attribute("name", "").equals(name)

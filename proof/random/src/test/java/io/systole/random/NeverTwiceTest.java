@@ -52,7 +52,7 @@ class NeverTwiceTest {
     }
 
     private static SimulationReport simulate(String document) {
-        return Simulation.play(
+        return Simulation.run(
                 new SimulationRequest(
                         Documents.read(document).orElseThrow(),
                         Depth.PLAN,

@@ -89,7 +89,7 @@ final class Promises {
 
     private static SimulationReport simulate(Cib cib) {
         var time = new SimulationRequest.EffectiveTime.OfDocument();
-        return Simulation.play(
+        return Simulation.run(
                 new SimulationRequest(
                         cib,
                         Depth.EXECUTION,

@@ -135,7 +135,7 @@ final class ReasonJudge {
                                 "^(systole \\w+ \\S+|crm_resource --resource \\S+):\\d+", "$1"))
                 .filter(it -> !Documents.text(it.cib()).equals(Documents.text(input.cib().root())))
                 .map(it ->
-                        input.with(CibReader.understand(it.cib(), input.cib().pacemaker()))
+                        input.with(CibReader.fromTree(it.cib(), input.cib().pacemaker()))
                                 .schedule());
     }
 

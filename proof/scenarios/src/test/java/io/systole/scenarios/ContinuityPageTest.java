@@ -104,7 +104,11 @@ class ContinuityPageTest {
                     ImpactText.render(
                             AdvisedImpact.of(schedule.impact(), () -> Advisor.of(schedule)),
                             new Display(
-                                    Display.USUAL_WIDTH, Tool.PCS, true, false, Optional.empty())));
+                                    Display.DEFAULT_WIDTH,
+                                    Tool.PCS,
+                                    true,
+                                    false,
+                                    Optional.empty())));
         var changes = schedule.explanation().summary().lines();
         for (String change : changes) text.append("* ").append(change).append('\n');
         // Probes are not listed as changes, but they happen.
@@ -124,7 +128,7 @@ class ContinuityPageTest {
         return switch (CibReader.read(text(file), file.getFileName().toString())) {
             case ReadResult.Refused(var problems) -> throw new AssertionError(problems.toString());
             case ReadResult.Read(var cib) ->
-                    Simulation.play(
+                    Simulation.run(
                             new SimulationRequest(
                                     cib,
                                     SimulationRequest.Depth.EXECUTION,

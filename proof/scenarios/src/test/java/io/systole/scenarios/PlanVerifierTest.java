@@ -149,7 +149,7 @@ class PlanVerifierTest {
         String cluster =
                 "nodes xen1 xen2\nservice shop on xen1 priority=INFINITY\nset xen1 standby";
         var stock = Scheduler.schedule(read(cluster), NOW, Policy.PACEMAKER);
-        assertEquals(1, stock.breaches().size());
+        assertEquals(1, stock.violations().size());
         assertEquals(List.of(), check(cluster, plan(cluster)).prevented());
     }
 

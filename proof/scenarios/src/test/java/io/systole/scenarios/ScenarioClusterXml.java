@@ -270,7 +270,7 @@ final class ScenarioClusterXml {
         step =
                 new StepNumber(call + 1, new StepNumber.Note.ChangeCheck(check.times()))
                         .kept()
-                        .written();
+                        .encoded();
         entry(
                 resource,
                 resource.name + "_asked",
@@ -292,7 +292,7 @@ final class ScenarioClusterXml {
                 timedOut ? entry.replace("op-status=\"0\"", "op-status=\"2\"") : entry);
         Integer confirmed = cluster.confirmations.get(resource.name);
         if (confirmed == null) return;
-        step = new StepNumber(call + 1, new StepNumber.Note.ChangeCheck(check.times())).written();
+        step = new StepNumber(call + 1, new StepNumber.Note.ChangeCheck(check.times())).encoded();
         entry(
                 resource,
                 resource.name + (confirmed == 0 ? "_monitor_30001" : "_last_failure_0"),
@@ -325,7 +325,7 @@ final class ScenarioClusterXml {
                     move.times() > 0
                             ? new StepNumber.Note.MigrationFailures(move.times())
                             : StepNumber.Note.NONE;
-            step = new StepNumber(call + 1, note).written();
+            step = new StepNumber(call + 1, note).encoded();
             entry(resource, id, "migrate_to", node, 0, exitCode, 0, ways);
             step = 0;
         }

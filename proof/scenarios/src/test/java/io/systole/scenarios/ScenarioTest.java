@@ -76,7 +76,7 @@ class ScenarioTest {
             }
             case ReadResult.Read(var cib) -> {
                 var schedule = Scheduler.schedule(cib, NOW, policy);
-                var harm = schedule.breaches().stream().map(it -> "\nharm: " + it.words());
+                var harm = schedule.violations().stream().map(it -> "\nharm: " + it.words());
                 var warning = schedule.warning().map("\nwarning: "::concat).orElse("");
                 yield PlanText.of(schedule, schedule.graph(), cluster.shown)
                         + harm.collect(joining())

@@ -40,7 +40,7 @@ public interface ClusterAccess {
     }
 
     /// Returns whether `systoled` is enabled at boot on this host; empty if that is unknown.
-    default Optional<Boolean> isRecorded() {
+    default Optional<Boolean> isDaemonEnabled() {
         return Optional.empty();
     }
 

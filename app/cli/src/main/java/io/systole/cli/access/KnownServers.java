@@ -29,8 +29,8 @@ record KnownServers(String server) {
             String line = server + " " + fingerprint;
             if (Files.exists(file) && Files.readAllLines(file).contains(line)) return true;
             boolean isTrusted =
-                    Terminal.isThere()
-                            && Terminal.isAgreed(
+                    Terminal.isInteractive()
+                            && Terminal.confirm(
                                     "%s signs its certificate itself. The log of systoled there shows the fingerprint. Is it%n%s?"
                                             .formatted(server, fingerprint));
             if (isTrusted) {

@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /// Connects a command to the Pacemaker cluster that this host belongs to, through the local daemons and tools.
 public final class LiveAccess implements ClusterAccess {
-    private static final long MOMENT = 200;
+    private static final long POLL_MILLIS = 200;
 
     private final PacemakerTools tools;
 
@@ -118,7 +118,7 @@ public final class LiveAccess implements ClusterAccess {
     }
 
     @Override
-    public Optional<Boolean> isRecorded() {
+    public Optional<Boolean> isDaemonEnabled() {
         return tools.startsWithHost("systoled");
     }
 
@@ -130,7 +130,7 @@ public final class LiveAccess implements ClusterAccess {
 
         @Override
         public void pause() throws InterruptedException {
-            Thread.sleep(MOMENT);
+            Thread.sleep(POLL_MILLIS);
             user.checkMaySee();
         }
     }

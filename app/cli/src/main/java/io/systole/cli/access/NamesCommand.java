@@ -10,7 +10,7 @@ import picocli.CommandLine;
 public final class NamesCommand extends Command {
     private final ClusterAccess access;
     private final Value<Kind> kind =
-            options.unnamed("1", Kind.class, "hosts|vms|all", "Which names.");
+            options.positional("1", Kind.class, "hosts|vms|all", "Which names.");
 
     public NamesCommand(ClusterAccess access) {
         this.access = access;

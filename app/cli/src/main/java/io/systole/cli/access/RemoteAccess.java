@@ -71,7 +71,7 @@ public record RemoteAccess(String server) implements ClusterAccess {
         String password =
                 environment("SYSTOLE_PASSWORD")
                         .orElseGet(() ->
-                                Terminal.askSecretly(
+                                Terminal.askPassword(
                                         "Password of %s on %s: ".formatted(user, url.getHost())));
         return new Credentials(user, password);
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /// Configures picocli for all commands: how arguments are parsed, and how exceptions become messages and exit codes.
 public final class CommandLines {
-    private static final int OUR_FAULT = 70;
+    private static final int INTERNAL_ERROR = 70;
 
     private CommandLines() {}
 
@@ -69,7 +69,7 @@ public final class CommandLines {
     private static int reportFailure(Exception e, CommandLine command) {
         var err = command.getErr();
         if (e instanceof Failure failure) {
-            err.print(new WrappedText(DisplayOptions.usual()).lines(failure.getMessage()));
+            err.print(new WrappedText(DisplayOptions.defaults()).lines(failure.getMessage()));
             err.flush();
             return failure.exitCode();
         }
@@ -82,6 +82,6 @@ public final class CommandLines {
         err.println(
                 "systole: internal error, please report it with the archive of `systole report`:");
         e.printStackTrace(err);
-        return OUR_FAULT;
+        return INTERNAL_ERROR;
     }
 }

@@ -19,7 +19,7 @@ public final class CompletionCommand extends Command {
     private static final Map<String, String> NAMES =
             Map.of("HOST", "hosts", "VM", "vms", "VM|HOST", "all");
 
-    private static final String ASKING =
+    private static final String NAMES_FUNCTION =
             """
             # Names of this cluster; none if it does not answer soon.
             _systole_names() { timeout 2 systole __names "$1" 2>/dev/null; }
@@ -37,7 +37,7 @@ public final class CompletionCommand extends Command {
     }
 
     private CompletionCommand(String shells) {
-        options.unnamed(shells, Shell.class, "bash|zsh", "The shell.");
+        options.positional(shells, Shell.class, "bash|zsh", "The shell.");
         options.help();
         options.addTo(command());
         command()
@@ -76,7 +76,7 @@ public final class CompletionCommand extends Command {
                 script.replace(
                         "compReplyArray \"${FILE_pos_param_args[@]}\" )",
                         "true ); compopt -o default 2>/dev/null");
-        print(ASKING + script);
+        print(NAMES_FUNCTION + script);
         return CommandLine.ExitCode.OK;
     }
 }

@@ -29,7 +29,7 @@ public record DisplayOptions(Options.Value<Tool> tool, BooleanSupplier isVerbose
 
     public Display display() {
         return new Display(
-                Terminal.width().orElse(Display.USUAL_WIDTH),
+                Terminal.width().orElse(Display.DEFAULT_WIDTH),
                 tool.given().orElseGet(DisplayOptions::installed),
                 tool.given().isEmpty(),
                 isVerbose.getAsBoolean(),
@@ -37,9 +37,9 @@ public record DisplayOptions(Options.Value<Tool> tool, BooleanSupplier isVerbose
     }
 
     /// Returns the default display, for a command without these options.
-    public static Display usual() {
+    public static Display defaults() {
         return new Display(
-                Terminal.width().orElse(Display.USUAL_WIDTH),
+                Terminal.width().orElse(Display.DEFAULT_WIDTH),
                 Tool.PACEMAKER,
                 true,
                 false,

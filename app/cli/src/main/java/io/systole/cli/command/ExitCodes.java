@@ -15,7 +15,7 @@ public final class ExitCodes {
     public static final int UNHEALTHY = 14;
 
     /// The descriptions for commands that change nothing.
-    public static final List<String> QUESTION =
+    public static final List<String> QUERY =
             List.of(
                     " 0:done",
                     "64:invalid usage",
@@ -64,7 +64,7 @@ public final class ExitCodes {
                                 "11:something would be interrupted or leave its pin, and --yes is missing",
                                 "12:a host can't be emptied, or a VM can't leave",
                                 "14:the check of a VM's service has not passed"));
-        codes.addAll(QUESTION.subList(1, QUESTION.size()));
+        codes.addAll(QUERY.subList(1, QUERY.size()));
         codes.add(codes.size() - 1, "75:timed out while still in progress");
         return List.copyOf(codes);
     }

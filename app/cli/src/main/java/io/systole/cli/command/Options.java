@@ -15,7 +15,7 @@ import picocli.CommandLine.Range;
 /// It replaces picocli's annotations, because scanning for them slows down each start.
 public final class Options {
     private final List<ArgSpec> declared = new ArrayList<>();
-    private int unnamed;
+    private int positional;
 
     public void addTo(CommandSpec command) {
         declared.forEach(command::add);
@@ -31,10 +31,10 @@ public final class Options {
     /// Declares the next positional argument.
     ///
     /// @param arity how many values it takes, in picocli's notation
-    public <T> Value<T> unnamed(String arity, Class<T> type, String label, String description) {
+    public <T> Value<T> positional(String arity, Class<T> type, String label, String description) {
         var spec =
                 PositionalParamSpec.builder()
-                        .index(String.valueOf(unnamed++))
+                        .index(String.valueOf(positional++))
                         .arity(arity)
                         .required(Range.valueOf(arity).min() > 0)
                         .type(type)
@@ -47,11 +47,11 @@ public final class Options {
     }
 
     /// Declares a list of all positional arguments, with at least one element.
-    public Values<String> unnamedList(String label, String description) {
-        return unnamedList("1..*", label, description);
+    public Values<String> positionalList(String label, String description) {
+        return positionalList("1..*", label, description);
     }
 
-    public Values<String> unnamedList(String arity, String label, String description) {
+    public Values<String> positionalList(String arity, String label, String description) {
         var spec =
                 PositionalParamSpec.builder()
                         .index("0..*")

@@ -15,7 +15,7 @@ public record ProgressBar(PrintWriter screen, BooleanSupplier isShown) implement
         Instant from = Instant.now().plusSeconds(1);
         return new ProgressBar(
                 new PrintWriter(System.out, false, System.out.charset()),
-                () -> Terminal.isThere() && Instant.now().isAfter(from));
+                () -> Terminal.isInteractive() && Instant.now().isAfter(from));
     }
 
     public static ProgressBar hidden() {

@@ -16,11 +16,11 @@ public final class Terminal {
     private Terminal() {}
 
     /// Returns whether the output goes to a terminal, not to a file or a pipe.
-    public static boolean isThere() {
+    public static boolean isInteractive() {
         return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     }
 
-    public static boolean isAgreed(String question) {
+    public static boolean confirm(String question) {
         return ask(question + " [y/N] ").strip().toLowerCase(Locale.ROOT).startsWith("y");
     }
 
@@ -32,7 +32,7 @@ public final class Terminal {
     }
 
     /// Prompts for a password; returns an empty string without a terminal.
-    public static String askSecretly(String question) {
+    public static String askPassword(String question) {
         return Optional.ofNullable(System.console())
                 .map(console -> console.readPassword("%s", question))
                 .map(String::new)
@@ -40,7 +40,7 @@ public final class Terminal {
     }
 
     /// Prints the text when the program exits, even if it is interrupted.
-    public static void writeAtTheEnd(String text) {
+    public static void printOnExit(String text) {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> {
@@ -74,8 +74,8 @@ public final class Terminal {
         return Optional.ofNullable(System.getenv("COLUMNS"))
                 .filter(it -> it.matches("\\d{1,6}"))
                 .map(Integer::valueOf)
-                .or(() -> isThere() ? size(1) : Optional.empty())
-                .map(it -> Math.max(Display.LEAST_WIDTH, it));
+                .or(() -> isInteractive() ? size(1) : Optional.empty())
+                .map(it -> Math.max(Display.MIN_WIDTH, it));
     }
 
     /// @param field 0 for lines, 1 for columns

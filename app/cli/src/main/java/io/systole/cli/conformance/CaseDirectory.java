@@ -55,14 +55,14 @@ public record CaseDirectory(Path path) {
         return inputs().resolve(testCase.name() + INPUT_SUFFIX);
     }
 
-    Path expected(RecordedCase testCase, RecordedText kind) {
+    Path expected(RecordedCase testCase, OutputKind kind) {
         return file(path, testCase, kind);
     }
 
     /// Returns the value of `-t` with which the expected summary was recorded, if any.
     Optional<String> recordedTime(RecordedCase testCase) {
         try {
-            return Files.readAllLines(expected(testCase, RecordedText.SUMMARY)).stream()
+            return Files.readAllLines(expected(testCase, OutputKind.SUMMARY)).stream()
                     .filter(line -> line.startsWith(TIME_NOTICE))
                     .map(line -> line.substring(TIME_NOTICE.length()).strip())
                     .findFirst();
@@ -72,15 +72,15 @@ public record CaseDirectory(Path path) {
         }
     }
 
-    private static Path file(Path directory, RecordedCase testCase, RecordedText kind) {
+    private static Path file(Path directory, RecordedCase testCase, OutputKind kind) {
         return directory
                 .resolve(kind.extension())
                 .resolve(testCase.name() + "." + kind.extension());
     }
 
     /// Saves the outputs of a case in a directory of the same layout, and deletes the files of outputs that are absent.
-    static void write(Path directory, RecordedCase testCase, Map<RecordedText, String> texts) {
-        for (RecordedText kind : RecordedText.values()) {
+    static void write(Path directory, RecordedCase testCase, Map<OutputKind, String> texts) {
+        for (OutputKind kind : OutputKind.values()) {
             Path file = file(directory, testCase, kind);
             String text = texts.get(kind);
             try {

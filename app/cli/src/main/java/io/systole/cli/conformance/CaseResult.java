@@ -11,20 +11,20 @@ import java.util.Set;
 /// @param failure    why outputs could not be compared: the input or an expected file is missing or invalid
 public record CaseResult(
         RecordedCase about,
-        Set<RecordedText> equivalent,
-        Set<RecordedText> strict,
+        Set<OutputKind> equivalent,
+        Set<OutputKind> strict,
         Optional<String> failure) {
 
     public boolean passes() {
-        return equivalent.size() == RecordedText.values().length;
+        return equivalent.size() == OutputKind.values().length;
     }
 
     public boolean passesStrictly() {
-        return strict.size() == RecordedText.values().length;
+        return strict.size() == OutputKind.values().length;
     }
 
-    public List<RecordedText> differing() {
-        return List.of(RecordedText.values()).stream()
+    public List<OutputKind> differing() {
+        return List.of(OutputKind.values()).stream()
                 .filter(kind -> !equivalent.contains(kind))
                 .toList();
     }

@@ -2,7 +2,7 @@ package io.systole.cli.conformance;
 
 import io.systole.cib.Cib;
 import io.systole.cib.Problem;
-import io.systole.cib.rule.DateText;
+import io.systole.cib.rule.RuleDateParser;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.model.PacemakerVersion;
@@ -35,14 +35,14 @@ public record CaseRunner(Policy policy, Instant present) {
 
     /// The outputs of a case, or the reason why there are none.
     public sealed interface Outcome {
-        record Texts(Map<RecordedText, String> texts) implements Outcome {}
+        record Texts(Map<OutputKind, String> texts) implements Outcome {}
 
         record Nothing(String reason) implements Outcome {}
     }
 
     /// Runs one case. An exception becomes its outcome, so that it does not affect other cases.
     @SuppressWarnings("CatchAndPrintStackTrace")
-    public Outcome play(Path cibFile, List<String> arguments) {
+    public Outcome run(Path cibFile, List<String> arguments) {
         var time = time(arguments);
         if (time.isEmpty()) {
             return new Outcome.Nothing(
@@ -59,7 +59,7 @@ public record CaseRunner(Policy policy, Instant present) {
                 case ReadResult.Read(var cib) ->
                         new Outcome.Texts(
                                 texts(
-                                        CibReader.understand(cib.root(), PacemakerVersion.NEWEST),
+                                        CibReader.fromTree(cib.root(), PacemakerVersion.NEWEST),
                                         time.get()));
             };
         } catch (IOException failure) {
@@ -70,27 +70,27 @@ public record CaseRunner(Policy policy, Instant present) {
     }
 
     /// Returns the four outputs for one CIB.
-    public Map<RecordedText, String> texts(Cib cib, EffectiveTime time) {
+    public Map<OutputKind, String> texts(Cib cib, EffectiveTime time) {
         var request =
                 new SimulationRequest(
                         cib, Depth.EXECUTION, time, List.of(), List.of(), policy, present);
-        return texts(Simulation.play(request));
+        return texts(Simulation.run(request));
     }
 
-    private static Map<RecordedText, String> texts(SimulationReport report) {
-        var texts = new EnumMap<RecordedText, String>(RecordedText.class);
+    private static Map<OutputKind, String> texts(SimulationReport report) {
+        var texts = new EnumMap<OutputKind, String>(OutputKind.class);
         var remarks = new StringBuilder();
         report.remarks().forEach(remark -> remarks.append(remark).append('\n'));
         texts.put(
-                RecordedText.SUMMARY,
+                OutputKind.SUMMARY,
                 remarks + ReportText.render(report, EnumSet.noneOf(Extra.class)));
         texts.put(
-                RecordedText.SCORES,
+                OutputKind.SCORES,
                 ReportText.render(report, EnumSet.of(Extra.SCORES, Extra.QUIET)));
         report.schedule()
                 .ifPresent(schedule -> {
-                    texts.put(RecordedText.GRAPH, GraphXml.write(schedule.graph()));
-                    texts.put(RecordedText.DOT, DotText.write(schedule.picture(), false));
+                    texts.put(OutputKind.GRAPH, GraphXml.write(schedule.graph()));
+                    texts.put(OutputKind.DOT, DotText.write(schedule.diagram(), false));
                 });
         return texts;
     }
@@ -99,7 +99,8 @@ public record CaseRunner(Policy policy, Instant present) {
         if (arguments.isEmpty()) return Optional.of(new EffectiveTime.OfDocument());
         if (arguments.size() != 2 || !arguments.getFirst().equals("-t")) return Optional.empty();
         String text = arguments.getLast();
-        return DateText.parse(text, present).map(instant -> new EffectiveTime.Given(text, instant));
+        return RuleDateParser.parse(text, present)
+                .map(instant -> new EffectiveTime.Given(text, instant));
     }
 
     private static String reason(Throwable failure) {

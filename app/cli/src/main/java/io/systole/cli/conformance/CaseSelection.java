@@ -1,6 +1,6 @@
 package io.systole.cli.conformance;
 
-import io.systole.cib.rule.DateText;
+import io.systole.cib.rule.RuleDateParser;
 import io.systole.cli.command.Failure;
 import io.systole.model.SpellingSuggestion;
 import java.io.IOException;
@@ -47,7 +47,7 @@ record CaseSelection(List<RecordedCase> cases) {
     }
 
     private static boolean hasExpectedResults(Path directory) {
-        return Stream.of(RecordedText.values())
+        return Stream.of(OutputKind.values())
                 .anyMatch(kind -> Files.isDirectory(directory.resolve(kind.extension())));
     }
 
@@ -78,7 +78,7 @@ record CaseSelection(List<RecordedCase> cases) {
         String name = setting.substring(0, equals);
         String time = setting.substring(equals + 1);
         requireCase(name);
-        if (DateText.parse(time, present).isEmpty())
+        if (RuleDateParser.parse(time, present).isEmpty())
             throw badTime(setting, "'" + time + "' is not an ISO 8601 date");
         var timed = new RecordedCase(name, List.of("-t", time));
         return new CaseSelection(

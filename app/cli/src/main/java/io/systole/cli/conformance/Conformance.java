@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /// Exit codes: 0 all are equivalent; 1 some differ; 64 wrong usage; 66 no cases in the directory; 74 `--out` is not writable.
 public final class Conformance extends Command {
     final Value<Path> directory =
-            options.unnamed(
+            options.positional(
                     "1",
                     Path.class,
                     "DIR",
@@ -96,7 +96,7 @@ public final class Conformance extends Command {
     private void report(List<CaseResult> results, CaseDirectory dir) {
         int all = results.size();
         out().println("%-10s %12s %12s   of %d".formatted("kind", "equivalent", "strict", all));
-        for (RecordedText kind : RecordedText.values()) {
+        for (OutputKind kind : OutputKind.values()) {
             long equivalent = count(results, result -> result.equivalent().contains(kind));
             long strict = count(results, result -> result.strict().contains(kind));
             out().println("%-10s %12d %12d".formatted(kind, equivalent, strict));
@@ -116,7 +116,7 @@ public final class Conformance extends Command {
     private void reportDifference(CaseResult result, CaseDirectory dir) {
         String kinds =
                 result.differing().stream()
-                        .map(RecordedText::toString)
+                        .map(OutputKind::toString)
                         .collect(Collectors.joining(", "));
         out().println("differs: " + result.about().name() + " (" + kinds + ")");
         result.failure()

@@ -19,14 +19,14 @@ import java.util.concurrent.Future;
 /// Runs conformance cases in parallel, one per processor, and compares their outputs with the recorded ones.
 public final class ConformanceRun {
     private final CaseDirectory directory;
-    private final CaseRunner player;
+    private final CaseRunner runner;
     private final Optional<Path> out;
 
     /// @param out the directory in which to save Systole's outputs
     public ConformanceRun(
             CaseDirectory directory, Policy policy, Instant present, Optional<Path> out) {
         this.directory = directory;
-        this.player = new CaseRunner(policy, present);
+        this.runner = new CaseRunner(policy, present);
         this.out = out;
     }
 
@@ -55,13 +55,13 @@ public final class ConformanceRun {
     }
 
     private CaseResult judge(RecordedCase testCase) {
-        return switch (player.play(directory.document(testCase), testCase.arguments())) {
+        return switch (runner.run(directory.document(testCase), testCase.arguments())) {
             case CaseRunner.Outcome.Nothing(var reason) -> {
                 out.ifPresent(path -> CaseDirectory.write(path, testCase, Map.of()));
                 yield new CaseResult(
                         testCase,
-                        EnumSet.noneOf(RecordedText.class),
-                        EnumSet.noneOf(RecordedText.class),
+                        EnumSet.noneOf(OutputKind.class),
+                        EnumSet.noneOf(OutputKind.class),
                         Optional.of(reason));
             }
             case CaseRunner.Outcome.Texts(var texts) -> {
@@ -74,11 +74,11 @@ public final class ConformanceRun {
         };
     }
 
-    private CaseResult compare(RecordedCase testCase, Map<RecordedText, String> texts) {
-        var equivalent = EnumSet.noneOf(RecordedText.class);
-        var strict = EnumSet.noneOf(RecordedText.class);
+    private CaseResult compare(RecordedCase testCase, Map<OutputKind, String> texts) {
+        var equivalent = EnumSet.noneOf(OutputKind.class);
+        var strict = EnumSet.noneOf(OutputKind.class);
         var problems = new ArrayList<String>();
-        for (RecordedText kind : RecordedText.values()) {
+        for (OutputKind kind : OutputKind.values()) {
             Path file = directory.expected(testCase, kind);
             try {
                 String expected = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);

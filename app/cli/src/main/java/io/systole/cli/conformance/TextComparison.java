@@ -19,7 +19,7 @@ public final class TextComparison {
 
     private TextComparison() {}
 
-    public static boolean equivalent(RecordedText kind, String expected, String actual) {
+    public static boolean equivalent(OutputKind kind, String expected, String actual) {
         return switch (kind) {
             case GRAPH -> GraphContent.same(clean(expected), clean(actual));
             case SUMMARY -> sections(expected).equals(sections(actual));
@@ -30,25 +30,24 @@ public final class TextComparison {
     }
 
     /// Returns the lines or graph statements of `in` that `from` lacks.
-    public static Set<String> missing(RecordedText kind, String from, String in) {
+    public static Set<String> missing(OutputKind kind, String from, String in) {
         var missing = new TreeSet<>(statements(kind, in));
         missing.removeAll(statements(kind, from));
         return missing;
     }
 
-    private static Collection<String> statements(RecordedText kind, String text) {
-        return kind == RecordedText.GRAPH
+    private static Collection<String> statements(OutputKind kind, String text) {
+        return kind == OutputKind.GRAPH
                 ? GraphContent.statements(clean(text))
                 : NormalizedLines.of(text);
     }
 
-    static boolean strict(RecordedText kind, String expected, String actual) {
+    static boolean strict(OutputKind kind, String expected, String actual) {
         return switch (kind) {
             case GRAPH ->
                     NormalizedLines.of(clean(expected)).equals(NormalizedLines.of(clean(actual)));
             case SUMMARY -> NormalizedLines.of(expected).equals(NormalizedLines.of(actual));
-            case DOT ->
-                    NormalizedLines.of(expected).equals(NormalizedLines.of(sortedPicture(actual)));
+            case DOT -> NormalizedLines.of(expected).equals(NormalizedLines.of(sortedDot(actual)));
             case SCORES -> NormalizedLines.of(expected).equals(NormalizedLines.of(sorted(actual)));
         };
     }
@@ -65,7 +64,7 @@ public final class TextComparison {
     }
 
     /// Sorts the lines of a dot graph and removes duplicates. The first and the last line stay in place.
-    private static String sortedPicture(String text) {
+    private static String sortedDot(String text) {
         var lines = text.lines().filter(line -> !line.isBlank()).toList();
         if (lines.size() <= 2) return text;
         var sorted = new ArrayList<String>();

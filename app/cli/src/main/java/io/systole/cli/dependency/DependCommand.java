@@ -21,7 +21,7 @@ import picocli.CommandLine;
 /// `systole depend`: adds, removes and lists dependencies between VMs.
 public final class DependCommand extends ClusterCommand {
     private final Value<String> resource =
-            options.unnamed("0..1", String.class, "VM", "The VM that needs another.");
+            options.positional("0..1", String.class, "VM", "The VM that needs another.");
     private final Values<String> on =
             options.named("--on")
                     .texts("OTHER", "What it needs. Without this, the dependencies are listed.");
@@ -71,7 +71,7 @@ public final class DependCommand extends ClusterCommand {
     private int list(DependencyGraph graph, Optional<String> vm) {
         Dependencies listed = vm.map(graph::around).orElseGet(graph::dependencies);
         print(
-                change.layout.render(
+                change.format.render(
                         () -> listed,
                         () -> DependencyTree.format(graph, listed, change.display.display())));
         return CommandLine.ExitCode.OK;

@@ -15,7 +15,7 @@ import java.util.List;
 /// `systole separate`: keeps VMs on different hosts.
 public final class SeparateCommand extends ClusterCommand {
     private final Values<String> resources =
-            options.unnamedList("VM", "Two or more VMs. The later ones give way.");
+            options.positionalList("VM", "Two or more VMs. The later ones give way.");
     private final Flag always =
             options.named("--always").flag("Even if one of them then has no host to run on.");
     private final Flag remove = options.named("--remove").flag("Let them share a host again.");
@@ -41,7 +41,8 @@ public final class SeparateCommand extends ClusterCommand {
         var request =
                 new Separate(
                         resources.given(), Separate.Variant.of(always.isGiven(), remove.isGiven()));
-        if (request.misuse().isPresent()) throw new Failure(Failure.USAGE, request.misuse().get());
+        if (request.validationError().isPresent())
+            throw new Failure(Failure.USAGE, request.validationError().get());
         var cluster = connect();
         List<String> names = NameLookup.movable(cluster.document());
         for (String name : request.resources()) vm(cluster, name, names);

@@ -118,9 +118,9 @@ public final class Dev extends Command {
         MaintenanceSummary result =
                 isServed
                         ? serve(session, serve.given().get())
-                        : isInteractive ? converse(session) : session.play(view());
+                        : isInteractive ? runInteractive(session) : session.runDemo(view());
         print(layout.render(result::data, () -> String.join("\n", result.table()) + "\n"));
-        if (!isInteractive && !layout.isData() && Terminal.isThere())
+        if (!isInteractive && !layout.isData() && Terminal.isInteractive())
             out().println(
                             "To work with it in a browser: systole dev --serve, then open http://127.0.0.1:"
                                     + USUAL_PORT);
@@ -161,12 +161,12 @@ public final class Dev extends Command {
     private View view() {
         if (layout.isData()) return View.NONE;
         if (!isWatchedLive() || isMax()) return new PlainView(out());
-        Terminal.writeAtTheEnd(LiveView.restoration());
+        Terminal.printOnExit(LiveView.restoration());
         return new LiveView(out(), title(), Terminal.presentHeight());
     }
 
     private boolean isWatchedLive() {
-        return !plain.isGiven() && Terminal.isThere();
+        return !plain.isGiven() && Terminal.isInteractive();
     }
 
     private static void requireFree(int port) {
@@ -185,11 +185,11 @@ public final class Dev extends Command {
         try (var server = session.serve(port)) {
             out().println("The cluster is served on " + server.url());
             out().println("For other commands: export SYSTOLE_SERVER=" + server.url());
-            return converse(session);
+            return runInteractive(session);
         }
     }
 
-    private MaintenanceSummary converse(DevSession session) throws InterruptedException {
+    private MaintenanceSummary runInteractive(DevSession session) throws InterruptedException {
         if (file.given().filter(CibFiles.STANDARD_INPUT::equals).isPresent()) {
             throw new Failure(
                     Failure.USAGE, "Standard input can't supply both the CIB and the commands.");
@@ -198,10 +198,10 @@ public final class Dev extends Command {
         if (isWatchedLive()) {
             var editor = new LineEditor(session.words());
             Thread.ofPlatform().daemon().start(() -> editor.read(keyboard));
-            return session.converse(keyboard, false, editor::printAbove);
+            return session.runInteractive(keyboard, false, editor::printAbove);
         }
         Thread.ofVirtual().start(() -> listen(keyboard));
-        return session.converse(keyboard, true, line -> out().println(line));
+        return session.runInteractive(keyboard, true, line -> out().println(line));
     }
 
     private void listen(DevSession.Keyboard keyboard) {

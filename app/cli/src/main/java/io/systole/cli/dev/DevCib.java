@@ -45,7 +45,7 @@ record DevCib(Dev options) {
     /// Reports the errors of the CIB, and ignores those that the cluster can run with.
     private Cib read(CibFiles.Document document) {
         var errors =
-                CibValidator.check(document.cib(), document.title()).stream()
+                CibValidator.validate(document.cib(), document.title()).stream()
                         .filter(Problem::isError)
                         .toList();
         List<String> ids =
@@ -53,7 +53,7 @@ record DevCib(Dev options) {
                         .root()
                         .children("configuration")
                         .flatMap(it -> it.children("resources"))
-                        .flatMap(Element::everything)
+                        .flatMap(Element::selfAndDescendants)
                         .filter(it ->
                                 List.of("primitive", "group", "clone", "master", "bundle")
                                         .contains(it.name()))

@@ -155,7 +155,7 @@ final class DevCluster {
     }
 
     /// Returns whether the cluster is idle, and will not act soon on its own.
-    boolean isAtRest() {
+    boolean isIdle() {
         return cluster.isIdle()
                 && view().isSettled()
                 && PendingChanges.due(view()).isEmpty()

@@ -35,7 +35,7 @@ public final class DevSession {
     }
 
     /// Runs the demo, which drains and refills every host in turn.
-    MaintenanceSummary play(View view) throws InterruptedException {
+    MaintenanceSummary runDemo(View view) throws InterruptedException {
         return MaintenanceSummary.of(dev, new Playback(dev, view, pace, clock).play());
     }
 
@@ -67,9 +67,10 @@ public final class DevSession {
     /// Runs an interactive session that executes the typed lines.
     ///
     /// @param isScript the lines come from a file, not from a person
-    public MaintenanceSummary converse(Keyboard keyboard, boolean isScript, Consumer<String> output)
+    public MaintenanceSummary runInteractive(
+            Keyboard keyboard, boolean isScript, Consumer<String> output)
             throws InterruptedException {
-        var partner = new InteractiveSession.Partner(keyboard::next, output, isScript);
+        var partner = new InteractiveSession.SessionIo(keyboard::next, output, isScript);
         return MaintenanceSummary.of(dev, new InteractiveSession(dev, partner, pace, clock).run());
     }
 

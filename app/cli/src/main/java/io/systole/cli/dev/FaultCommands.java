@@ -86,7 +86,7 @@ final class FaultCommands {
                             slow(words.size() > 2 ? LenientParser.atLeast(words.get(2), 1) : 600);
                     case "busy" ->
                             busy(words.size() > 2 ? LenientParser.atLeast(words.get(2), 1) : 800);
-                    case "load" -> load(name(1, "VM", cluster.resources().machines()));
+                    case "load" -> load(name(1, "VM", cluster.resources().vms()));
                     case "remove-disk" ->
                             onHost(
                                     cluster.resourceFaults()::removeDisk,
@@ -98,9 +98,8 @@ final class FaultCommands {
                     case "restore" ->
                             onHost(this::restore, "%s has its definition and disk on %s.");
                     case "start-by-hand" ->
-                            startByHand(name(1, "VM", cluster.resources().machines()), host(2));
-                    case "destroy" ->
-                            destroy(name(1, "VM", cluster.resources().machines()), host(2));
+                            startByHand(name(1, "VM", cluster.resources().vms()), host(2));
+                    case "destroy" -> destroy(name(1, "VM", cluster.resources().vms()), host(2));
                     case "false-alarm" ->
                             monitor(
                                     cluster.resourceFaults()::falseAlarm,
@@ -222,7 +221,7 @@ final class FaultCommands {
     }
 
     private String service(Consumer<String> change, String what) {
-        String vm = name(1, "VM", cluster.resources().machines());
+        String vm = name(1, "VM", cluster.resources().vms());
         change.accept(vm);
         return "The service in %s %s.".formatted(vm, what);
     }

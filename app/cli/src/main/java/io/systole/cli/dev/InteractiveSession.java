@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /// prints events.
 final class InteractiveSession {
     private static final Duration LONGEST_WAIT = Duration.ofHours(2);
-    private static final String GO_ON = "&";
+    private static final String BACKGROUND = "&";
 
     /// The result of polling the input.
     sealed interface Input {
@@ -30,11 +30,11 @@ final class InteractiveSession {
     /// The session's input and output.
     ///
     /// @param isScript the lines are echoed, and each waits until the cluster is idle
-    record Partner(Supplier<Input> input, Consumer<String> output, boolean isScript) {}
+    record SessionIo(Supplier<Input> input, Consumer<String> output, boolean isScript) {}
 
     private final DevCluster dev;
     private final Interpreter interpreter;
-    private final Partner partner;
+    private final SessionIo io;
     private final ClockSpeed pace;
     private final DevSession.Clock clock;
     private int reported;
@@ -47,40 +47,39 @@ final class InteractiveSession {
 
     private boolean isSettled = true;
 
-    InteractiveSession(DevCluster dev, Partner partner, ClockSpeed pace, DevSession.Clock clock) {
+    InteractiveSession(DevCluster dev, SessionIo io, ClockSpeed pace, DevSession.Clock clock) {
         this.dev = dev;
-        this.interpreter =
-                new Interpreter(dev, partner.isScript() ? AnsiColors.NONE : AnsiColors.ANSI);
-        this.partner = partner;
+        this.interpreter = new Interpreter(dev, io.isScript() ? AnsiColors.NONE : AnsiColors.ANSI);
+        this.io = io;
         this.pace = pace;
         this.clock = clock;
         this.waiting = Optional.of(dev.now().plus(LONGEST_WAIT));
     }
 
     MaintenanceDemo.Ending run() throws InterruptedException {
-        partner.output().accept("The hosts are starting. Type 'help' for a list of commands.");
+        io.output().accept("The hosts are starting. Type 'help' for a list of commands.");
         while (true) {
             if (isWaiting()) {
-                pass();
+                advanceTime();
                 continue;
             }
-            switch (partner.input().get()) {
-                case Input.NothingYet() -> pass();
+            switch (io.input().get()) {
+                case Input.NothingYet() -> advanceTime();
                 case Input.End() -> {
                     return ending();
                 }
                 case Input.Line(var text) -> {
                     if (text.strip().startsWith("#")) continue;
-                    if (partner.isScript()) partner.output().accept(DevSession.PROMPT + text);
-                    boolean isBackground = text.strip().endsWith(GO_ON);
+                    if (io.isScript()) io.output().accept(DevSession.PROMPT + text);
+                    boolean isBackground = text.strip().endsWith(BACKGROUND);
                     Instant before = dev.now();
-                    switch (interpreter.reply(text.replaceFirst(GO_ON + "\\s*$", ""))) {
+                    switch (interpreter.reply(text.replaceFirst(BACKGROUND + "\\s*$", ""))) {
                         case Interpreter.Reply.Output(var lines) -> {
-                            lines.forEach(partner.output());
+                            lines.forEach(io.output());
                             // A command that has waited has printed the events itself.
                             if (dev.now().isAfter(before))
                                 reported += dev.eventsAfter(reported).size();
-                            if (partner.isScript() && !isBackground) await();
+                            if (io.isScript() && !isBackground) await();
                         }
                         case Interpreter.Reply.Wait() -> await();
                         case Interpreter.Reply.Pass(var time) -> {
@@ -117,9 +116,9 @@ final class InteractiveSession {
         boolean isOver = !dev.now().isBefore(waiting.get());
         if (!isSleeping && isOver) {
             isSettled = false;
-            partner.output().accept("The cluster has not become idle.");
+            io.output().accept("The cluster has not become idle.");
         }
-        if (isOver || (!isSleeping && (dev.isAtRest() || isSwitchedOff())))
+        if (isOver || (!isSleeping && (dev.isIdle() || isSwitchedOff())))
             waiting = Optional.empty();
         return waiting.isPresent();
     }
@@ -132,7 +131,7 @@ final class InteractiveSession {
 
     /// Advances the time by one frame, and prints new events. At maximum speed it jumps to the next event, but only during a
     /// wait.
-    private void pass() throws InterruptedException {
+    private void advanceTime() throws InterruptedException {
         switch (pace) {
             case ClockSpeed.Max() -> {
                 if (waiting.isEmpty()) clock.pause(Playback.FRAME);
@@ -147,6 +146,6 @@ final class InteractiveSession {
         }
         var events = dev.eventsAfter(reported);
         reported += events.size();
-        events.stream().map(PlainView::line).flatMap(String::lines).forEach(partner.output());
+        events.stream().map(PlainView::line).flatMap(String::lines).forEach(io.output());
     }
 }

@@ -32,13 +32,13 @@ final class Interpreter {
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|\\S)++");
 
     private final DevCluster dev;
-    private final AnsiColors ink;
+    private final AnsiColors colors;
     private final OperatorCommands commands;
     private final Map<NodeName, String> refusedDrains = new LinkedHashMap<>();
 
-    Interpreter(DevCluster dev, AnsiColors ink) {
+    Interpreter(DevCluster dev, AnsiColors colors) {
         this.dev = dev;
-        this.ink = ink;
+        this.colors = colors;
         this.commands = new OperatorCommands(dev.operated());
     }
 
@@ -79,7 +79,7 @@ final class Interpreter {
         if (typed.isEmpty()) return said("");
         String first = typed.getFirst();
         return switch (first) {
-            case "truth" -> new Reply.Output(SimulatedState.of(dev, ink).lines());
+            case "truth" -> new Reply.Output(SimulatedState.of(dev, colors).lines());
             case "wait" ->
                     typed.size() == 1
                             ? new Reply.Wait()
@@ -93,7 +93,7 @@ final class Interpreter {
             case "quit", "exit" -> new Reply.Quit();
             default -> {
                 var alias =
-                        CommandAliases.ours(first)
+                        CommandAliases.systoleCommand(first)
                                 .map(it -> CommandAliases.explanation(first, it) + "\n");
                 yield said(alias.orElse("") + answer(CommandAliases.translated(typed)));
             }

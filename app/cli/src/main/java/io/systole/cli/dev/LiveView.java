@@ -18,13 +18,13 @@ final class LiveView implements View {
     private static final String BEGIN = "\u001b[?25l\u001b[?7l";
 
     private static final String END = "\u001b[?7h\u001b[?25h";
-    private static final int MOST_NEWS = 8;
-    private static final int LEAST_NEWS = 3;
+    private static final int MAX_EVENTS = 8;
+    private static final int MIN_EVENTS = 3;
 
     private final PrintWriter out;
     private final String title;
     private final IntSupplier height;
-    private final List<Event> lately = new ArrayList<>();
+    private final List<Event> recentEvents = new ArrayList<>();
     private boolean begun;
 
     /// @param height how many lines the terminal has now
@@ -36,8 +36,8 @@ final class LiveView implements View {
 
     @Override
     public void show(DevCluster dev, String headline, List<Event> events) {
-        lately.addAll(events);
-        while (lately.size() > MOST_NEWS) lately.removeFirst();
+        recentEvents.addAll(events);
+        while (recentEvents.size() > MAX_EVENTS) recentEvents.removeFirst();
         if (!begun) out.print(CLEAR_ALL + BEGIN);
         begun = true;
         out.print(HOME);
@@ -55,12 +55,12 @@ final class LiveView implements View {
         lines.addAll(table.hosts());
         lines.add("");
         int terminal = height.getAsInt();
-        int room = terminal - lines.size() - LEAST_NEWS - 2;
-        lines.addAll(table.machines(room));
+        int room = terminal - lines.size() - MIN_EVENTS - 2;
+        lines.addAll(table.vms(room));
         lines.add("");
-        int eventRoom = Math.clamp(terminal - lines.size() - 1, 1, MOST_NEWS);
-        int from = Math.max(0, lately.size() - eventRoom);
-        for (Event event : lately.subList(from, lately.size())) {
+        int eventRoom = Math.clamp(terminal - lines.size() - 1, 1, MAX_EVENTS);
+        int from = Math.max(0, recentEvents.size() - eventRoom);
+        for (Event event : recentEvents.subList(from, recentEvents.size())) {
             lines.add(
                     AnsiColors.ANSI.faint(SimulatedState.clock(event.at()))
                             + "  "

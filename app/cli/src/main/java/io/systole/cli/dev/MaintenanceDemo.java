@@ -55,7 +55,7 @@ final class MaintenanceDemo {
             ending = Optional.of(new Ending(blocked, false));
             return;
         }
-        if (!dev.isAtRest()) return;
+        if (!dev.isIdle()) return;
         if (!hasBegun) {
             hasBegun = true;
             var hosts = dev.cluster().hosts().reversed().stream().map(host -> host.name()).toList();

@@ -13,16 +13,16 @@ import java.util.Optional;
 
 /// The final report of `systole dev`: each VM's migrations, stops, crashes and downtime, and the resulting exit code.
 public final class MaintenanceSummary {
-    private final Map<String, ResourceCounters> machines;
+    private final Map<String, ResourceCounters> vms;
     private final Map<String, String> neverRan;
     private final MaintenanceDemo.Ending ending;
 
     /// @param neverRan the VMs that never started, each with the reason, which may be empty
     private MaintenanceSummary(
-            Map<String, ResourceCounters> machines,
+            Map<String, ResourceCounters> vms,
             Map<String, String> neverRan,
             MaintenanceDemo.Ending ending) {
-        this.machines = machines;
+        this.vms = vms;
         this.neverRan = neverRan;
         this.ending = ending;
     }
@@ -30,8 +30,8 @@ public final class MaintenanceSummary {
     static MaintenanceSummary of(DevCluster dev, MaintenanceDemo.Ending ending) {
         var vms = new LinkedHashMap<String, ResourceCounters>();
         var neverRan = new LinkedHashMap<String, String>();
-        for (String vm : dev.cluster().resources().machines()) {
-            ResourceCounters measured = dev.cluster().running().measured(vm, dev.now());
+        for (String vm : dev.cluster().resources().vms()) {
+            ResourceCounters measured = dev.cluster().running().counters(vm, dev.now());
             vms.put(vm, measured);
             if (measured.starts() == 0) neverRan.put(vm, dev.why(vm));
         }
@@ -39,20 +39,20 @@ public final class MaintenanceSummary {
     }
 
     public int migrations() {
-        return machines.values().stream().mapToInt(ResourceCounters::migrations).sum();
+        return vms.values().stream().mapToInt(ResourceCounters::migrations).sum();
     }
 
     /// Returns how often a running VM was stopped by a plan.
     public int stops() {
-        return machines.values().stream().mapToInt(ResourceCounters::stops).sum();
+        return vms.values().stream().mapToInt(ResourceCounters::stops).sum();
     }
 
     public int twice() {
-        return machines.values().stream().mapToInt(ResourceCounters::twice).sum();
+        return vms.values().stream().mapToInt(ResourceCounters::twice).sum();
     }
 
     private int crashes() {
-        return machines.values().stream().mapToInt(ResourceCounters::crashes).sum();
+        return vms.values().stream().mapToInt(ResourceCounters::crashes).sum();
     }
 
     /// Returns the exit code of `systole dev`.
@@ -64,7 +64,7 @@ public final class MaintenanceSummary {
 
     public List<String> table() {
         int width = 4;
-        for (String vm : machines.keySet()) width = Math.max(width, vm.length());
+        for (String vm : vms.keySet()) width = Math.max(width, vm.length());
         String crashed = crashes() > 0 ? "  CRASHES" : "";
         var lines = new ArrayList<String>();
         for (String it : ending.blocked())
@@ -73,7 +73,7 @@ public final class MaintenanceSummary {
         neverRan.forEach((vm, why) -> lines.add((vm + " never ran. " + why).strip()));
         if (!lines.isEmpty()) lines.add("");
         lines.add(("%-" + width + "s  MIGRATIONS  STOPS%s  INTERRUPTION").formatted("VM", crashed));
-        for (var vm : machines.entrySet()) {
+        for (var vm : vms.entrySet()) {
             var measured = vm.getValue();
             String crashes = crashes() > 0 ? "  %7d".formatted(measured.crashes()) : "";
             lines.add(
@@ -109,7 +109,7 @@ public final class MaintenanceSummary {
 
     public Map<String, Object> data() {
         var list = new ArrayList<Map<String, Object>>();
-        for (var vm : machines.entrySet()) {
+        for (var vm : vms.entrySet()) {
             var measured = vm.getValue();
             var map = new LinkedHashMap<String, Object>();
             map.put("name", vm.getKey());

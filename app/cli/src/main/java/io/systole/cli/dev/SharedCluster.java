@@ -65,7 +65,7 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
 
     // ---- For the server's threads.
 
-    private <T> T inTurn(Supplier<T> use) {
+    private <T> T withLock(Supplier<T> use) {
         turn.lock();
         try {
             return use.get();
@@ -91,17 +91,17 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
 
     @Override
     public ClusterReply change(Element basis, Element changed) {
-        return inTurn(() -> cluster.change(basis, changed));
+        return withLock(() -> cluster.change(basis, changed));
     }
 
     @Override
     public ClusterReply fence(NodeName host, FenceAction action) {
-        return inTurn(() -> cluster.fence(host, action));
+        return withLock(() -> cluster.fence(host, action));
     }
 
     @Override
     public ClusterReply confirmOff(NodeName host) {
-        return inTurn(() -> cluster.confirmOff(host));
+        return withLock(() -> cluster.confirmOff(host));
     }
 
     @Override
@@ -111,7 +111,7 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
 
     @Override
     public Reported<List<PastFencing>> fencings() {
-        return inTurn(cluster::fencings);
+        return withLock(cluster::fencings);
     }
 
     @Override
@@ -121,22 +121,22 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
 
     @Override
     public ReportAttributes reportAttributes() {
-        return inTurn(cluster::reportAttributes);
+        return withLock(cluster::reportAttributes);
     }
 
     @Override
     public List<TaskFailure> failures() {
-        return inTurn(cluster::failures);
+        return withLock(cluster::failures);
     }
 
     @Override
     public List<LeftoverDomain> leftoverDomains() {
-        return inTurn(cluster::leftoverDomains);
+        return withLock(cluster::leftoverDomains);
     }
 
     @Override
     public void repeatPrechecks() {
-        inTurn(() -> {
+        withLock(() -> {
             cluster.repeatPrechecks();
             return true;
         });
@@ -144,12 +144,12 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
 
     @Override
     public HostPrechecks prechecks() {
-        return inTurn(cluster::prechecks);
+        return withLock(cluster::prechecks);
     }
 
     @Override
     public Map<String, MigrationProgress> migrations() {
-        return inTurn(cluster::migrations);
+        return withLock(cluster::migrations);
     }
 
     @Override
@@ -165,6 +165,6 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
 
     @Override
     public ClusterReply cleanUp(String resource) {
-        return inTurn(() -> cluster.cleanUp(resource));
+        return withLock(() -> cluster.cleanUp(resource));
     }
 }

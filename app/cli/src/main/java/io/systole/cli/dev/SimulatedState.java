@@ -27,9 +27,7 @@ final class SimulatedState {
 
     static StatusTable of(DevCluster dev, AnsiColors colors) {
         List<VmRow> vms =
-                dev.cluster().resources().machines().stream()
-                        .map(name -> machine(dev, name))
-                        .toList();
+                dev.cluster().resources().vms().stream().map(name -> machine(dev, name)).toList();
         return new StatusTable(dev.view(), HostStatus.of(dev.view()), vms, colors);
     }
 

@@ -23,7 +23,7 @@ import picocli.CommandLine;
 public final class FenceCommand extends ClusterCommand {
     // Optional, because this command also has subcommands.
     private final Value<String> host =
-            options.unnamed("0..1", String.class, "HOST", "The host to fence.");
+            options.positional("0..1", String.class, "HOST", "The host to fence.");
     private final Flag off = options.named("--off").flag("Power it off (default: reboot).");
     private final ChangeOptions change = new ChangeOptions(options);
 
@@ -61,7 +61,7 @@ public final class FenceCommand extends ClusterCommand {
         if (change.plan.isGiven()) {
             var lost = new WhatIf(List.of(), List.of(target), List.of());
             print(
-                    change.layout.render(
+                    change.format.render(
                             () -> PlanReport.of(cluster.snapshot(), lost),
                             () -> describe(impact) + "\n"));
             return impact.outages().isEmpty() ? ExitCodes.LIVE : ExitCodes.OUTAGE;
@@ -72,7 +72,7 @@ public final class FenceCommand extends ClusterCommand {
         new FencingExecution(cluster, change, execution)
                 .fence(target, off.isGiven() ? FenceAction.OFF : FenceAction.REBOOT);
         execution.print(target + " was fenced. `systole status` shows what runs where.");
-        print(change.layout.render(cluster::status));
+        print(change.format.render(cluster::status));
         return CommandLine.ExitCode.OK;
     }
 }

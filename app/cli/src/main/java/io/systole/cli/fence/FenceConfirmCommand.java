@@ -17,7 +17,7 @@ import picocli.CommandLine;
 /// `systole fence confirm`: declares that a lost host is powered off, for when no fence device can confirm it.
 final class FenceConfirmCommand extends ClusterCommand {
     private final Value<String> host =
-            options.unnamed("1", String.class, "HOST", "The host that you have seen to be off.");
+            options.positional("1", String.class, "HOST", "The host that you have seen to be off.");
     private final Flag plan =
             options.named("--plan").flag("Show what would happen, and change nothing.");
     private final Flag yes =
@@ -63,8 +63,8 @@ final class FenceConfirmCommand extends ClusterCommand {
         }
         boolean isSure =
                 yes.isGiven()
-                        || (Terminal.isThere()
-                                && Terminal.isAgreed(
+                        || (Terminal.isInteractive()
+                                && Terminal.confirm(
                                         "%s Have you seen that it is off?".formatted(risk)));
         if (!isSure)
             throw new Failure(

@@ -19,7 +19,7 @@ final class FenceStatusCommand extends ClusterCommand {
         describe(
                 "status",
                 "Show which devices can fence each host, and when that last worked.",
-                ExitCodes.QUESTION,
+                ExitCodes.QUERY,
                 "  systole fence status");
     }
 

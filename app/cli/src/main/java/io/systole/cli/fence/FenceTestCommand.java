@@ -18,7 +18,7 @@ import picocli.CommandLine;
 /// `systole fence test`: reboots a drained host through its fence device, to prove that fencing works.
 final class FenceTestCommand extends ClusterCommand {
     private final Value<String> host =
-            options.unnamed("1", String.class, "HOST", "The host, which must be drained.");
+            options.positional("1", String.class, "HOST", "The host, which must be drained.");
     private final ChangeOptions change = new ChangeOptions(options);
 
     FenceTestCommand(ClusterAccess access) {

@@ -44,7 +44,7 @@ final class FencingExecution {
     /// @throws Failure if it did not work, or the time was up
     Duration fence(NodeName host, FenceAction action) throws InterruptedException {
         Instant began = cluster.now();
-        Instant deadline = options.latest(began);
+        Instant deadline = options.deadline(began);
         Cluster backend = cluster.cluster();
         backend.checkMayChange();
         Predicate<PastFencing> isNew =
@@ -60,7 +60,7 @@ final class FencingExecution {
             backend.fence(host, action, Duration.between(began, deadline))
                     .ifRefused(reason -> fail(host, reason));
             execution
-                    .follower()
+                    .watcher()
                     .until(_ -> ended(host, isNew).isPresent() ? done() : underWay(), deadline);
             PastFencing fencing =
                     ended(host, isNew)
@@ -72,7 +72,7 @@ final class FencingExecution {
             Duration took = Duration.between(began, cluster.now());
             var recovery =
                     execution
-                            .follower()
+                            .watcher()
                             .until(view -> view.isSettled() ? done() : underWay(), deadline);
             if (recovery instanceof Progress.UnderWay)
                 throw new Failure(

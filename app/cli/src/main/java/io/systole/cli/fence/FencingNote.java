@@ -19,7 +19,7 @@ final class FencingNote implements AutoCloseable {
         this.host = host;
         isNoted = reason.isPresent();
         if (reason.isEmpty()) return;
-        cluster.change(document -> Drain.because(document, host, reason.get()))
+        cluster.change(document -> Drain.withReason(document, host, reason.get()))
                 .ifRefused(refusal -> {
                     throw new Failure(
                             ExitCodes.FAILED,

@@ -42,7 +42,7 @@ public final class CibFileSearch {
     private UnpackingBudget budget = new UnpackingBudget();
 
     /// The path or name with which the current search began.
-    private String asked = "";
+    private String searchRoot = "";
 
     private boolean leavesInputsCompressed;
     private boolean readsOnlyBeginnings;
@@ -73,14 +73,14 @@ public final class CibFileSearch {
 
     /// @param path may continue inside an archive
     public void search(Path path) {
-        asked = path.toString();
+        searchRoot = path.toString();
         Path file = path;
         while (file != null && !Files.exists(file)) file = file.getParent();
         visit(file != null && Files.isRegularFile(file) ? file : path);
     }
 
     public void search(InputStream in, String name) {
-        asked = name;
+        searchRoot = name;
         try {
             readFile(in, name);
         } catch (IOException failure) {
@@ -120,8 +120,8 @@ public final class CibFileSearch {
     }
 
     private void read(InputStream raw, String name, int depth) throws IOException {
-        if (depth > Limits.PACKING_DEPTH)
-            throw new IOException("it is compressed more than " + Limits.PACKING_DEPTH + " times");
+        if (depth > Limits.ARCHIVE_DEPTH)
+            throw new IOException("it is compressed more than " + Limits.ARCHIVE_DEPTH + " times");
         var in = new BufferedInputStream(raw);
         switch (leavesInputsCompressed && isSavedInput(name)
                 ? CompressionFormat.PLAIN
@@ -166,7 +166,8 @@ public final class CibFileSearch {
                                         .replaceFirst("^\\.?/", "")
                                         .replaceAll("\\p{Cc}", "?");
                 var content = budget.counting(archive);
-                if (isWithin(asked, member) || (isWithin(member, asked) && isCandidate(member)))
+                if (isWithin(searchRoot, member)
+                        || (isWithin(member, searchRoot) && isCandidate(member)))
                     member(content, member, depth + 1);
                 // A zip stream also decompresses what it skips, so that must be counted too.
                 if (archive instanceof ZipArchiveInputStream)
@@ -186,9 +187,9 @@ public final class CibFileSearch {
     }
 
     private void text(BufferedInputStream in, String name) throws IOException {
-        if (name.length() < asked.length())
+        if (name.length() < searchRoot.length())
             throw new IOException("it is not a directory or archive");
-        if (!name.equals(asked) && !isSavedInput(name)) {
+        if (!name.equals(searchRoot) && !isSavedInput(name)) {
             in.mark(LOOKAHEAD);
             if (!PastedCib.hasStart(in.readNBytes(LOOKAHEAD))) return;
             in.reset();

@@ -39,8 +39,7 @@ public final class CibFiles {
         var limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
         try {
             var text = find(name, limits, notes);
-            return new Document(
-                    name, text.name(), CibReader.understand(parse(text, limits, notes)));
+            return new Document(name, text.name(), CibReader.fromTree(parse(text, limits, notes)));
         } catch (InvalidPathException _) {
             throw new Failure(Failure.NO_INPUT, name + ": this is not a valid file name");
         } catch (OutOfMemoryError _) {
@@ -91,7 +90,8 @@ public final class CibFiles {
         return switch (parsed) {
             case XmlTreeReader.Parsed.Tree(var root) ->
                     throw new Failure(
-                            Failure.CONFIGURATION, render(CibValidator.check(root, text.name())));
+                            Failure.CONFIGURATION,
+                            render(CibValidator.validate(root, text.name())));
             case XmlTreeReader.Parsed.Broken(var problem) -> {
                 var excerpt =
                         PastedCib.of(text.bytes())

@@ -12,7 +12,7 @@ public final class ConfigCommand extends ClusterCommand {
         describe(
                 "config",
                 "Show configuration changes, or roll them back.",
-                ExitCodes.QUESTION,
+                ExitCodes.QUERY,
                 "  systole config history",
                 "  systole config diff 0.42           what has changed since then",
                 "  systole config rollback 0.42       shows it first");

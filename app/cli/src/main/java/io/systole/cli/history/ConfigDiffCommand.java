@@ -12,13 +12,13 @@ import picocli.CommandLine;
 /// `systole config diff`: shows the differences between two versions of the cluster's configuration.
 final class ConfigDiffCommand extends ClusterCommand {
     private final Value<String> number =
-            options.unnamed(
+            options.positional(
                     "1",
                     String.class,
                     "N",
                     "The earlier configuration, as `systole config history` calls it.");
     private final Value<String> other =
-            options.unnamed("0..1", String.class, "M", "The later one (default: the latest).");
+            options.positional("0..1", String.class, "M", "The later one (default: the latest).");
     private final HistoryOptions source = new HistoryOptions(options);
 
     ConfigDiffCommand(ClusterAccess access) {
@@ -44,7 +44,7 @@ final class ConfigDiffCommand extends ClusterCommand {
                 ConfigurationDifference.between(
                         history.document(earlier), history.document(later), source.disclosure());
         print(
-                source.layout.render(
+                source.format.render(
                         () -> lines,
                         () ->
                                 lines.isEmpty()

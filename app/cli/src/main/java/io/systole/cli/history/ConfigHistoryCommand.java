@@ -49,7 +49,7 @@ final class ConfigHistoryCommand extends ClusterCommand {
                         source,
                         PastConfigurations.cluster(this));
         print(
-                source.layout.render(
+                source.format.render(
                         history::changes,
                         () -> ConfigurationTable.of(history, zone, all.isGiven())));
         return CommandLine.ExitCode.OK;

@@ -16,13 +16,13 @@ import java.util.Optional;
 /// `systole config rollback`: restores an earlier version of the cluster's configuration.
 final class ConfigRollbackCommand extends ClusterCommand {
     private final Value<String> number =
-            options.unnamed(
+            options.positional(
                     "1",
                     String.class,
                     "N",
                     "The configuration to go back to, as `systole config history` calls it.");
     private final ChangeOptions change = new ChangeOptions(options);
-    private final HistoryOptions source = new HistoryOptions(options, change.layout);
+    private final HistoryOptions source = new HistoryOptions(options, change.format);
 
     ConfigRollbackCommand(ClusterAccess access) {
         super(access);

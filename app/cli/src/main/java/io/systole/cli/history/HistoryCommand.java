@@ -32,7 +32,7 @@ public final class HistoryCommand extends ClusterCommand {
     private static final String USUAL_TIME = "7d";
 
     private final Value<String> name =
-            options.unnamed("0..1", String.class, "VM|HOST", "Only what concerns it.");
+            options.positional("0..1", String.class, "VM|HOST", "Only what concerns it.");
     private final Value<String> since =
             options.named("--since")
                     .text("TIME", "90m, 12h, 7d (the default) or a date, with or without a time.");
@@ -77,7 +77,7 @@ public final class HistoryCommand extends ClusterCommand {
         if (isEmpty) name.given().ifPresent(it -> requireKnown(it, decisions.document()));
         var text = new HistoryText(zone);
         out().print(
-                        source.layout.render(
+                        source.format.render(
                                 () -> HistoryText.data(history),
                                 () ->
                                         isEmpty
@@ -85,7 +85,7 @@ public final class HistoryCommand extends ClusterCommand {
                                                         + text.time(from)
                                                         + ".\n"
                                                 : text.table(history)));
-        if (!source.layout.isData()) text.renderGaps(history.gaps()).ifPresent(err()::println);
+        if (!source.format.isData()) text.renderGaps(history.gaps()).ifPresent(err()::println);
         out().flush();
         return CommandLine.ExitCode.OK;
     }

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 
 /// The options that `systole history` and `systole config` share: output format, masking of secrets, and the journal to read.
 final class HistoryOptions {
-    final OutputFormat.Choice layout;
+    final OutputFormat.Choice format;
     private final Value<Path> journal;
     private final Options.Flag secrets;
 
@@ -32,8 +32,8 @@ final class HistoryOptions {
         this(options, OutputFormat.option(options));
     }
 
-    HistoryOptions(Options options, OutputFormat.Choice layout) {
-        this.layout = layout;
+    HistoryOptions(Options options, OutputFormat.Choice format) {
+        this.format = format;
         secrets =
                 options.named("--show-secrets")
                         .flag("Show passwords and other secrets, in place of ******.");

@@ -17,7 +17,8 @@ import picocli.CommandLine;
 /// `systole history show N`: shows one past decision of the scheduler in detail. It changes nothing.
 final class HistoryShowCommand extends ClusterCommand {
     private final Value<String> number =
-            options.unnamed("1", String.class, "N", "The decision, as `systole history` calls it.");
+            options.positional(
+                    "1", String.class, "N", "The decision, as `systole history` calls it.");
     private final HistoryOptions source = new HistoryOptions(options);
 
     HistoryShowCommand(ClusterAccess access) {
@@ -43,7 +44,7 @@ final class HistoryShowCommand extends ClusterCommand {
                             .formatted(wanted));
         var text = new HistoryText(ZoneId.systemDefault());
         print(
-                source.layout.render(
+                source.format.render(
                         () ->
                                 HistoryText.data(
                                         new ExplainedHistory(

@@ -96,7 +96,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
 
     private boolean leavesSoon(String boot) throws InterruptedException {
         return execution
-                        .follower()
+                        .watcher()
                         .until(
                                 view ->
                                         isLeaving(view, boot)

@@ -26,12 +26,12 @@ record HostWork(Optional<String> command, boolean reboots) {
     record Unfinished(Remark how, String sentence, boolean mayBeReboot) {}
 
     static HostWork of(Optional<String> command, boolean reboots) {
-        if (command.isEmpty() && !reboots && !Terminal.isThere())
+        if (command.isEmpty() && !reboots && !Terminal.isInteractive())
             throw new Failure(Failure.USAGE, "Without a terminal, --work COMMAND is needed.");
         return new HostWork(command, reboots);
     }
 
-    RunOptions terms(boolean hasCommand) {
+    RunOptions runOptions(boolean hasCommand) {
         return new RunOptions(reboots, command.isPresent(), hasCommand);
     }
 

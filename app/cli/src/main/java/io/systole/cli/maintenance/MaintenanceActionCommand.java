@@ -60,7 +60,8 @@ final class MaintenanceActionCommand extends ClusterCommand {
         out().println("The run afterwards:");
         run.forEach(
                 (host, state) -> out().println("  " + MaintenanceText.host(after, host, state)));
-        boolean isChange = !CibValues.isSame(change.before().document(), after.document());
+        boolean isChange =
+                !CibValues.hasSameConfiguration(change.before().document(), after.document());
         int exitCode = isChange ? ExitCodes.LIVE : CommandLine.ExitCode.OK;
         if (action == Action.SKIP && isChange) {
             print(change.text(display.display()));

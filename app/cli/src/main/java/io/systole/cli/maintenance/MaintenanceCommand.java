@@ -15,7 +15,7 @@ public final class MaintenanceCommand extends ClusterCommand {
         describe(
                 "maintenance",
                 "Maintain hosts one after the other, or unmanage a VM.",
-                ExitCodes.QUESTION,
+                ExitCodes.QUERY,
                 "  systole maintenance run xen2 xen1",
                 "  systole maintenance status",
                 "  systole maintenance on web      the cluster only observes web");

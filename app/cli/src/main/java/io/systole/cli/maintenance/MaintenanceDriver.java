@@ -62,16 +62,16 @@ final class MaintenanceDriver {
     /// @param request begins or resumes the run, and returns why it was refused, if it was
     int drive(RunPlan accepted, BiFunction<RunPlan, RunOptions, Optional<String>> request)
             throws InterruptedException {
-        Instant deadline = options.latest(cluster.now());
+        Instant deadline = options.deadline(cluster.now());
         cluster.cluster().checkMayChange();
         try (var lease = new RunLease(cluster.cluster())) {
-            request.apply(accepted, work.terms(lease.isHeld()))
+            request.apply(accepted, work.runOptions(lease.isHeld()))
                     .ifPresent(MaintenanceRunCommand::fail);
             execution
-                    .follower()
+                    .watcher()
                     .scope()
                     .add(List.copyOf(MaintenanceRun.of(cluster.document()).keySet()));
-            accepted.turns().forEach(it -> execution.follower().scope().add(it.drain()));
+            accepted.turns().forEach(it -> execution.watcher().scope().add(it.drain()));
             return execution.withFailedChecks(follow(deadline), true);
         }
     }
@@ -83,12 +83,12 @@ final class MaintenanceDriver {
         plan.lines(options.display.display()).forEach(execution::print);
         getConsent(plan, cluster.document());
         new MaintenanceRequests(cluster, Optional.empty())
-                .resume(plan, work.terms(false))
+                .resume(plan, work.runOptions(false))
                 .ifPresent(MaintenanceRunCommand::fail);
     }
 
     private int follow(Instant deadline) throws InterruptedException {
-        var follower = execution.follower();
+        var follower = execution.watcher();
         try (var _ =
                 new InterruptMessage(
                         meanwhile(),
@@ -123,16 +123,16 @@ final class MaintenanceDriver {
                     return CommandLine.ExitCode.OK;
                 }
                 if (progress instanceof Progress.UnderWay) return timeIsUp();
-                if (!isDone(host.orElseThrow())) return ExitCodes.FAILED;
+                if (!runWork(host.orElseThrow())) return ExitCodes.FAILED;
                 if (follower.until(view -> back(view, host.get()), deadline)
                         instanceof Progress.UnderWay) return timeIsUp();
-                worked(host.get());
+                undrain(host.get());
             }
         }
     }
 
     /// Runs the work and returns whether it was completed. If not, it records that in the CIB.
-    private boolean isDone(NodeName host) throws InterruptedException {
+    private boolean runWork(NodeName host) throws InterruptedException {
         if (!work.reboots()) cluster.change(document -> MaintenanceRun.working(document, host));
         ShutdownText.note(host, cluster.view().shutdown(host)).ifPresent(execution::print);
         workedOn = Optional.of(host);
@@ -228,7 +228,7 @@ final class MaintenanceDriver {
     }
 
     /// Undrains the host after its work, unless `systole undrain` has done that already.
-    private void worked(NodeName host) {
+    private void undrain(NodeName host) {
         if (emptied(cluster.view()).filter(host::equals).isEmpty()) return;
         cluster.change(document ->
                         LiveReturn.only(

@@ -50,18 +50,19 @@ final class MaintenanceResumeCommand extends ClusterCommand {
         RunPlan plan = RunPlan.ofRest(cluster.snapshot());
         plan.lines(change.display.display()).forEach(execution::print);
         if (change.plan.isGiven()) {
-            print(change.layout.render(plan::reports));
+            print(change.format.render(plan::reports));
             return ExitCodes.of(plan.verdict());
         }
         var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, cluster.document());
         if (change.noWait.isGiven()) {
-            requests.resume(plan, hostWork.terms(false)).ifPresent(MaintenanceRunCommand::fail);
+            requests.resume(plan, hostWork.runOptions(false))
+                    .ifPresent(MaintenanceRunCommand::fail);
             requests.status().forEach(execution::print);
             return CommandLine.ExitCode.OK;
         }
         int exitCode = driver.drive(plan, requests::resume);
-        print(change.layout.render(cluster::status));
+        print(change.format.render(cluster::status));
         return exitCode;
     }
 }

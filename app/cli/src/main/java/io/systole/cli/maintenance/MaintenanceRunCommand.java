@@ -24,7 +24,7 @@ import picocli.CommandLine;
 /// `systole maintenance run`: drains several hosts in turn, runs the work on each, and migrates its VMs back.
 final class MaintenanceRunCommand extends ClusterCommand {
     private final Values<String> hosts =
-            options.unnamedList(
+            options.positionalList(
                     "HOST",
                     "The hosts, in this order. With --reboot, the host on which the command runs comes last.");
     private final Value<String> work = work(options);
@@ -71,7 +71,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
                     throw new Failure(ExitCodes.BLOCKED, obstacle + "\nNothing has been changed.");
                 });
         if (change.plan.isGiven()) {
-            print(change.layout.render(plan::reports));
+            print(change.format.render(plan::reports));
             return ExitCodes.of(plan.verdict());
         }
         var hostWork =
@@ -83,14 +83,14 @@ final class MaintenanceRunCommand extends ClusterCommand {
         var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, MaintenanceRun.begin(cluster.document(), names));
         if (change.noWait.isGiven()) {
-            requests.run(plan, hostWork.terms(false)).ifPresent(MaintenanceRunCommand::fail);
+            requests.run(plan, hostWork.runOptions(false)).ifPresent(MaintenanceRunCommand::fail);
             execution.print(
                     "The cluster has the request. To have the work done on each host: "
                             + hostWork.resumption());
             return CommandLine.ExitCode.OK;
         }
         int exitCode = driver.drive(plan, requests::run);
-        print(change.layout.render(cluster::status));
+        print(change.format.render(cluster::status));
         return exitCode;
     }
 

@@ -14,7 +14,7 @@ final class MaintenanceStatusCommand extends ClusterCommand {
         describe(
                 "status",
                 "Show the progress of the run.",
-                ExitCodes.QUESTION,
+                ExitCodes.QUERY,
                 "  systole maintenance status");
     }
 

@@ -20,7 +20,7 @@ public final class AuditJson {
         map.put("findings", audit.findings().stream().map(AuditJson::finding).toList());
         map.put("absent", audit.absent());
         map.put("down", audit.down());
-        map.put("trials", audit.trials().stream().map(it -> trial(it, audit)).toList());
+        map.put("trials", audit.trials().stream().map(it -> eventImpact(it, audit)).toList());
         return map;
     }
 
@@ -49,7 +49,7 @@ public final class AuditJson {
         return map;
     }
 
-    private static Map<String, Object> trial(EventImpact impact, Audit audit) {
+    private static Map<String, Object> eventImpact(EventImpact impact, Audit audit) {
         var map = new LinkedHashMap<String, Object>();
         map.put("event", impact.event());
         map.put("host", impact.host());

@@ -4,8 +4,8 @@ import io.systole.cib.Problem;
 import io.systole.control.text.Answers;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.explain.CopyLimitWarning;
 import io.systole.scheduler.explain.NodeChange;
+import io.systole.scheduler.explain.PlanLimitWarning;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.observe.NodeStatus;
 import io.systole.scheduler.observe.ObservedCluster;
@@ -175,11 +175,11 @@ public final class ReportJson {
 
     private record PreferencesOmitted(String kind, String text) {}
 
-    private static Record shortfall(CopyLimitWarning it) {
+    private static Record shortfall(PlanLimitWarning it) {
         return switch (it) {
-            case CopyLimitWarning.FewerCopies(var resource, int asked, int made) ->
+            case PlanLimitWarning.FewerCopies(var resource, int asked, int made) ->
                     new FewerCopies("fewer-copies", resource, asked, made, it.sentence());
-            case CopyLimitWarning.PreferencesOmitted() ->
+            case PlanLimitWarning.PreferencesOmitted() ->
                     new PreferencesOmitted("unheard", it.sentence());
         };
     }

@@ -21,7 +21,7 @@ public final class ReportCommand extends Command {
     private static final int USUAL_INPUTS = 20;
 
     private final Value<Path> file =
-            options.unnamed(
+            options.positional(
                     "0..1",
                     Path.class,
                     "FILE",

@@ -40,7 +40,7 @@ public final class BalanceCommand extends ClusterCommand {
         cluster.cluster().repeatPrechecks();
         BalancePlan plan = BalancePlan.of(cluster.view(), BalancePlan.MOST_MOVES, Set.of());
         var execution = new RequestExecution(cluster, change, this);
-        if (!change.plan.isGiven() || !change.layout.isData())
+        if (!change.plan.isGiven() || !change.format.isData())
             plan.lines().forEach(execution::print);
         if (change.plan.isGiven())
             return finish(plan, plan.moves().isEmpty() ? CommandLine.ExitCode.OK : ExitCodes.LIVE);
@@ -62,10 +62,10 @@ public final class BalanceCommand extends ClusterCommand {
             BalancePlan plan,
             List<BalanceMove> made)
             throws InterruptedException {
-        Instant deadline = change.latest(cluster.now());
+        Instant deadline = change.deadline(cluster.now());
         var moved = new HashSet<String>();
         for (int i = 0; i < plan.moves().size(); i++) {
-            if (execution.follower().until(BalanceCommand::idle, deadline)
+            if (execution.watcher().until(BalanceCommand::idle, deadline)
                     instanceof Progress.UnderWay)
                 throw new Failure(Failure.TIMEOUT, "Timed out. No further VM is moved.");
             ClusterView view = cluster.view();
@@ -79,7 +79,7 @@ public final class BalanceCommand extends ClusterCommand {
                     .ifRefused(Failure::refusedByCluster);
             if (change.noWait.isGiven()) {
                 made.add(move);
-                execution.print(move.request().meanwhile());
+                execution.print(move.request().continuationMessage());
                 break;
             }
             int exitCode = execution.follow(move.request(), deadline);
@@ -96,7 +96,7 @@ public final class BalanceCommand extends ClusterCommand {
     }
 
     private int finish(BalancePlan plan, int exitCode) {
-        print(change.layout.render(() -> plan));
+        print(change.format.render(() -> plan));
         return exitCode;
     }
 }

@@ -17,7 +17,7 @@ public final class ChangeOptions {
     public final Flag yes;
     public final Value<String> reason;
     public final Flag noWait;
-    public final OutputFormat.Choice layout;
+    public final OutputFormat.Choice format;
     public final DisplayOptions display;
     private final Optional<Value<String>> timeout;
     private Optional<Flag> force = Optional.empty();
@@ -33,7 +33,7 @@ public final class ChangeOptions {
         reason = reason(options);
         noWait = options.named("--no-wait").flag("Return as soon as the cluster has the request.");
         timeout = hasTimeout ? Optional.of(timeout(options)) : Optional.empty();
-        layout = OutputFormat.option(options);
+        format = OutputFormat.option(options);
         display = DisplayOptions.of(options);
     }
 
@@ -71,11 +71,11 @@ public final class ChangeOptions {
     }
 
     /// Returns the deadline that `--timeout` sets, or `Instant.MAX` without it.
-    public Instant latest(Instant now) {
-        return timeout.map(it -> latest(it, now)).orElse(Instant.MAX);
+    public Instant deadline(Instant now) {
+        return timeout.map(it -> deadline(it, now)).orElse(Instant.MAX);
     }
 
-    static Instant latest(Value<String> timeout, Instant now) {
+    static Instant deadline(Value<String> timeout, Instant now) {
         return timeout.given().map(text -> now.plus(duration(text))).orElse(Instant.MAX);
     }
 

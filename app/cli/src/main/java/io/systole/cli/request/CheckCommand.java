@@ -21,9 +21,9 @@ import java.util.Optional;
 
 /// `systole check`: sets, runs or removes the service check of a VM.
 public final class CheckCommand extends ClusterCommand {
-    private final Value<String> vm = options.unnamed("1", String.class, "VM", "The VM.");
+    private final Value<String> vm = options.positional("1", String.class, "VM", "The VM.");
     private final Value<String> spec =
-            options.unnamed(
+            options.positional(
                     "0..1",
                     String.class,
                     "SPEC",
@@ -51,7 +51,7 @@ public final class CheckCommand extends ClusterCommand {
         if (remove.isGiven() && (spec.given().isPresent() || timeout.given().isPresent()))
             throw new Failure(Failure.USAGE, "--remove takes neither a SPEC nor --timeout.");
         spec.given()
-                .flatMap(ServiceCheck::mistake)
+                .flatMap(ServiceCheck::validationError)
                 .ifPresent(it -> {
                     throw new Failure(Failure.USAGE, it);
                 });
@@ -61,7 +61,7 @@ public final class CheckCommand extends ClusterCommand {
                 vm(
                         cluster,
                         vm.given().orElseThrow(),
-                        cluster.snapshot().observe().configured().machines());
+                        cluster.snapshot().observe().configured().vms());
         var execution = new RequestExecution(cluster, change, this);
         if (remove.isGiven()) return execution.run(new CheckService(name, Optional.empty()));
         Optional<ServiceCheck> present = ServiceCheck.of(cluster.document(), name);
@@ -75,7 +75,7 @@ public final class CheckCommand extends ClusterCommand {
                                                 "%s has no check. To set one: systole check %1$s tcp://HOST:PORT"
                                                         .formatted(name))),
                         wait.or(() -> present.map(ServiceCheck::timeout))
-                                .orElse(ServiceCheck.USUAL_TIMEOUT));
+                                .orElse(ServiceCheck.DEFAULT_TIMEOUT));
         if (spec.given().isEmpty() && wait.isEmpty() && !change.plan.isGiven())
             return runNow(cluster, name, check);
         requireScriptOnRemoteNode(cluster, name);
@@ -97,7 +97,7 @@ public final class CheckCommand extends ClusterCommand {
                             .domainHosts()
                             .filter(DomainHosts::isAllowed)
                             .filter(it ->
-                                    it.ask(host, read).getFirst().outcome()
+                                    it.execute(host, read).getFirst().outcome()
                                             == DomainHosts.Outcome.ABSENT)
                             .isPresent())
                 throw new Failure(
@@ -112,7 +112,7 @@ public final class CheckCommand extends ClusterCommand {
 
     private int runNow(OperatedCluster cluster, String name, ServiceCheck check) {
         Result result = run(cluster, name, check);
-        print(change.layout.render(() -> result, () -> result.sentence() + "\n"));
+        print(change.format.render(() -> result, () -> result.sentence() + "\n"));
         if (result.passed()) return 0;
         return result.failure().isPresent() ? ExitCodes.UNHEALTHY : Failure.UNAVAILABLE;
     }
@@ -138,7 +138,7 @@ public final class CheckCommand extends ClusterCommand {
 
     private static Duration startTimeout(String text) {
         Duration time = ChangeOptions.duration(text);
-        Optional<String> mistake = ServiceCheck.mistake(time);
+        Optional<String> mistake = ServiceCheck.validationError(time);
         if (mistake.isPresent()) throw new Failure(Failure.USAGE, mistake.get());
         return time;
     }

@@ -18,9 +18,9 @@ import picocli.CommandLine;
 /// `systole cleanup`: clears the failures of a VM.
 public final class CleanupCommand extends ClusterCommand {
     private final Value<String> resource =
-            options.unnamed("1", String.class, "VM", "The VM, or any other resource.");
+            options.positional("1", String.class, "VM", "The VM, or any other resource.");
     private final Value<String> host =
-            options.unnamed("0..1", String.class, "HOST", "Only there (default: on all hosts).");
+            options.positional("0..1", String.class, "HOST", "Only there (default: on all hosts).");
     private final Flag plan =
             options.named("--plan").flag("Show what would happen, and change nothing.");
     private final Flag yes =
@@ -36,7 +36,7 @@ public final class CleanupCommand extends ClusterCommand {
                 "cleanup",
                 "Clear the failures of a VM, so that it can start again.",
                 Stream.concat(
-                                ExitCodes.QUESTION.stream(),
+                                ExitCodes.QUERY.stream(),
                                 Stream.of(
                                         "10:with --plan: the clean-up has no known risk",
                                         "11:a VM could be started twice, and --yes is missing"))
@@ -63,7 +63,7 @@ public final class CleanupCommand extends ClusterCommand {
         HostControl hosts = cluster.cluster();
         reason.given()
                 .ifPresent(why ->
-                        cluster.change(document -> ResourceSettings.because(document, name, why))
+                        cluster.change(document -> ResourceSettings.withReason(document, name, why))
                                 .ifRefused(Failure::refusedByCluster));
         ClusterReply reply =
                 risk.isPresent()

@@ -9,7 +9,7 @@ import io.systole.control.request.Request;
 
 /// `systole drain`: puts hosts in standby, so that their VMs migrate away live.
 public final class DrainCommand extends ClusterCommand {
-    private final Values<String> hosts = options.unnamedList("HOST", "The hosts to empty.");
+    private final Values<String> hosts = options.positionalList("HOST", "The hosts to empty.");
     private final Options.Flag partly =
             options.named("--partly").flag("Move the other VMs even if some can't leave.");
     private final ChangeOptions change = new ChangeOptions(options).withForce(options);

@@ -18,9 +18,9 @@ import java.util.function.BiFunction;
 public final class MigrateCommand extends ClusterCommand {
     private final BiFunction<String, NodeName, Request> request;
     private final Value<String> resource =
-            options.unnamed("1", String.class, "VM", "The VM to move.");
+            options.positional("1", String.class, "VM", "The VM to move.");
     private final Value<String> host =
-            options.unnamed("0..1", String.class, "HOST", "Where to (default: the best host).");
+            options.positional("0..1", String.class, "HOST", "Where to (default: the best host).");
     private final ChangeOptions change = new ChangeOptions(options);
 
     private MigrateCommand(

@@ -17,13 +17,13 @@ import java.util.Optional;
 /// `systole pin` and `systole avoid`: create a location constraint that keeps a VM on a host, or away from it.
 public final class PinCommand extends ClusterCommand {
     @FunctionalInterface
-    private interface Wish {
+    private interface RequestFactory {
         Request of(String resource, NodeName host, Optional<Instant> until);
     }
 
-    private final Wish wish;
-    private final Value<String> resource = options.unnamed("1", String.class, "VM", "The VM.");
-    private final Value<String> host = options.unnamed("1", String.class, "HOST", "The host.");
+    private final RequestFactory requestFactory;
+    private final Value<String> resource = options.positional("1", String.class, "VM", "The VM.");
+    private final Value<String> host = options.positional("1", String.class, "HOST", "The host.");
     private final Value<String> until =
             options.named("--until")
                     .text(
@@ -32,9 +32,13 @@ public final class PinCommand extends ClusterCommand {
     private final ChangeOptions change = new ChangeOptions(options);
 
     private PinCommand(
-            ClusterAccess access, String name, String header, Wish wish, String... examples) {
+            ClusterAccess access,
+            String name,
+            String header,
+            RequestFactory requestFactory,
+            String... examples) {
         super(access);
-        this.wish = wish;
+        this.requestFactory = requestFactory;
         describe(name, header, ExitCodes.CHANGE, examples);
     }
 
@@ -67,6 +71,6 @@ public final class PinCommand extends ClusterCommand {
                 until.given()
                         .map(text ->
                                 TimeArgument.future(text, cluster.now(), ZoneId.systemDefault()));
-        return new RequestExecution(cluster, change, this).run(wish.of(name, where, end));
+        return new RequestExecution(cluster, change, this).run(requestFactory.of(name, where, end));
     }
 }

@@ -37,7 +37,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
     private final Display display;
     private final PrintWriter answer;
     private final PrintWriter out;
-    private final ProgressWatcher follower;
+    private final ProgressWatcher watcher;
     private Steps steps = new Steps() {};
     private String shown = "";
     private List<String> agreed = List.of();
@@ -50,8 +50,8 @@ public final class RequestExecution implements RequestSubmission.Requester {
         this.options = options;
         this.display = options.display.display();
         this.answer = command.out();
-        this.out = options.layout.isData() ? command.err() : command.out();
-        this.follower = new ProgressWatcher(cluster, this::print);
+        this.out = options.format.isData() ? command.err() : command.out();
+        this.watcher = new ProgressWatcher(cluster, this::print);
     }
 
     /// Hooks for work that a command does outside the CIB. They don't run with `--plan`, or without consent.
@@ -70,8 +70,8 @@ public final class RequestExecution implements RequestSubmission.Requester {
 
     public int run(Request request) throws InterruptedException {
         if (options.plan.isGiven()) return showPlan(request);
-        Instant deadline = options.latest(cluster.now());
-        follower.scope().add(request, cluster.document());
+        Instant deadline = options.deadline(cluster.now());
+        watcher.scope().add(request, cluster.document());
         Optional<String> objection = request.objection(cluster.document(), isForced());
         objection.ifPresent(this::print);
         if (objection.isEmpty()) {
@@ -84,11 +84,11 @@ public final class RequestExecution implements RequestSubmission.Requester {
         if (options.noWait.isGiven()) {
             if (objection.isEmpty()
                     || request.progress(cluster.view()) instanceof Progress.UnderWay)
-                print(request.meanwhile());
+                print(request.continuationMessage());
             return CommandLine.ExitCode.OK;
         }
         int exitCode = follow(request, deadline);
-        answer.print(options.layout.render(cluster::status));
+        answer.print(options.format.render(cluster::status));
         answer.flush();
         return exitCode;
     }
@@ -100,7 +100,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         Optional<String> refusal = plan.refusal(request, isForced());
         refusal.map(it -> request.besidePlan(plan, it)).ifPresent(this::print);
         answer.print(
-                options.layout.render(
+                options.format.render(
                         () -> PlanReport.of(plan.before(), WhatIf.of(request)),
                         () -> plan.text(request, display)));
         answer.flush();
@@ -112,7 +112,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
                 && request.ready(cluster.view()) instanceof Progress.UnderWay(var obstacle))
             throw new Failure(ExitCodes.BLOCKED, obstacle);
         try (var _ = new InterruptMessage("Nothing has been changed.")) {
-            return !(follower.until(request::ready, deadline) instanceof Progress.UnderWay);
+            return !(watcher.until(request::ready, deadline) instanceof Progress.UnderWay);
         }
     }
 
@@ -122,7 +122,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
     public Checked plan(Supplier<Checked> planning) {
         Checked checked = planning.get();
         if (checked.refusal().isPresent()) return checked;
-        follower.scope().add(checked.plan());
+        watcher.scope().add(checked.plan());
         String text = checked.plan().text(checked.request(), display);
         if (!text.equals(shown))
             out.print(
@@ -187,21 +187,21 @@ public final class RequestExecution implements RequestSubmission.Requester {
     }
 
     public static void ask(String question, String purpose) {
-        if (!Terminal.isThere())
+        if (!Terminal.isInteractive())
             throw new Failure(
                     ExitCodes.OUTAGE,
                     "Nothing has been changed. To %s, add --yes.".formatted(purpose));
-        if (!Terminal.isAgreed(question))
+        if (!Terminal.confirm(question))
             throw new Failure(ExitCodes.OUTAGE, "Nothing has been changed.");
     }
 
     // ---- The progress.
 
     int follow(Request request, Instant deadline) throws InterruptedException {
-        follower.scope().add(request, cluster.document());
-        try (var _ = new InterruptMessage(request.meanwhile())) {
+        watcher.scope().add(request, cluster.document());
+        try (var _ = new InterruptMessage(request.continuationMessage())) {
             int exitCode =
-                    switch (follower.untilChecked(request::progress, deadline)) {
+                    switch (watcher.untilChecked(request::progress, deadline)) {
                         case Progress.Done(var sentence) -> {
                             print(sentence);
                             yield CommandLine.ExitCode.OK;
@@ -215,11 +215,11 @@ public final class RequestExecution implements RequestSubmission.Requester {
                             yield ExitCodes.MUST_STAY_ON;
                         }
                         case Progress.UnderWay _ -> {
-                            print("Timed out. " + request.meanwhile());
+                            print("Timed out. " + request.continuationMessage());
                             yield Failure.TIMEOUT;
                         }
                     };
-            return withFailedChecks(exitCode, request.isChecked());
+            return withFailedChecks(exitCode, request.needsPrechecks());
         }
     }
 
@@ -227,15 +227,15 @@ public final class RequestExecution implements RequestSubmission.Requester {
     ///
     /// @param withEarlier whether to include the request's VMs that were unhealthy before
     public int withFailedChecks(int exitCode, boolean withEarlier) {
-        List<String> failed = follower.failedChecks(withEarlier);
+        List<String> failed = watcher.failedChecks(withEarlier);
         failed.forEach(this::print);
         return exitCode == CommandLine.ExitCode.OK && !failed.isEmpty()
                 ? ExitCodes.UNHEALTHY
                 : exitCode;
     }
 
-    public ProgressWatcher follower() {
-        return follower;
+    public ProgressWatcher watcher() {
+        return watcher;
     }
 
     private void print(Event event) {

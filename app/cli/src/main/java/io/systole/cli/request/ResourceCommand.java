@@ -13,7 +13,7 @@ import java.util.function.Function;
 public final class ResourceCommand extends ClusterCommand {
     private final Function<String, Request> request;
     private final Value<String> resource =
-            options.unnamed("1", String.class, "VM", "The VM, or any other resource.");
+            options.positional("1", String.class, "VM", "The VM, or any other resource.");
     private final ChangeOptions change = new ChangeOptions(options);
 
     public ResourceCommand(

@@ -10,7 +10,7 @@ import io.systole.control.request.Request;
 /// `systole undrain`: puts hosts back in service, and migrates their VMs back.
 public final class UndrainCommand extends ClusterCommand {
     private final Values<String> hosts =
-            options.unnamedList("HOST", "The hosts to put back in service.");
+            options.positionalList("HOST", "The hosts to put back in service.");
     private final Flag stay =
             options.named("--stay").flag("Leave the VMs on the hosts where they are now.");
     private final ChangeOptions change = new ChangeOptions(options).withForce(options);

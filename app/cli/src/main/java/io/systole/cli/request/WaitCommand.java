@@ -44,7 +44,7 @@ public final class WaitCommand extends ClusterCommand {
         IdleWait result =
                 IdleWait.await(
                         cluster,
-                        ChangeOptions.latest(timeout, cluster.now()),
+                        ChangeOptions.deadline(timeout, cluster.now()),
                         access()::isIdle,
                         message -> {
                             err().println(words.localized(message));

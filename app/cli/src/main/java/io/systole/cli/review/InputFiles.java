@@ -39,9 +39,9 @@ final class InputFiles {
 
     /// The number of inputs between explicit garbage collections. Otherwise the serial collector lets old CIBs fill the whole
     /// heap.
-    private static final int COLLECTION = 200;
+    private static final int GC_INTERVAL = 200;
 
-    private static final int DRAWING = 20;
+    private static final int PROGRESS_INTERVAL = 20;
 
     /// The location and the sort keys of one file.
     ///
@@ -71,16 +71,19 @@ final class InputFiles {
     private final List<Head> others = new ArrayList<>();
     private final Map<String, SearchResult.Text> held = new HashMap<>();
     private final int mostHeld;
-    private final Consumer<InputProblem> flaws;
+    private final Consumer<InputProblem> problems;
     private final ProgressBar progress;
     private long seenBytes;
 
     InputFiles(
-            List<Path> sources, int mostHeld, Consumer<InputProblem> flaws, ProgressBar progress) {
+            List<Path> sources,
+            int mostHeld,
+            Consumer<InputProblem> problems,
+            ProgressBar progress) {
         this.mostHeld = mostHeld;
-        this.flaws = flaws;
+        this.problems = problems;
         this.progress = progress;
-        try (var work = new OrderedWork<Read<Head>>(read -> take(read).ifPresent(this::note))) {
+        try (var work = new OrderedExecutor<Read<Head>>(read -> take(read).ifPresent(this::note))) {
             for (Path source : sources)
                 new CibFileSearch(limits, _ -> true, found -> work.add(head(source, found)))
                         .leavingInputsCompressed()
@@ -95,11 +98,12 @@ final class InputFiles {
 
     /// Passes each input to the reader in chronological order. Copies of an input are adjacent.
     void forEach(Consumer<SavedInput> reader) {
-        try (var work = new OrderedWork<Read<SavedInput>>(read -> take(read).ifPresent(reader))) {
+        try (var work =
+                new OrderedExecutor<Read<SavedInput>>(read -> take(read).ifPresent(reader))) {
             for (int done = 0; done < inputs.size(); done++) {
                 work.add(reading(inputs.subList(done, inputs.size())));
-                if (done % DRAWING == 0) progress.show(done, inputs.size(), "inputs");
-                if ((done + 1) % COLLECTION == 0) System.gc();
+                if (done % PROGRESS_INTERVAL == 0) progress.show(done, inputs.size(), "inputs");
+                if ((done + 1) % GC_INTERVAL == 0) System.gc();
             }
             work.finish();
         }
@@ -112,7 +116,7 @@ final class InputFiles {
                 .sorted(Comparator.comparing(Head::version).reversed())
                 .flatMap(head -> take(reading(List.of(head)).get()).stream())
                 .filter(it ->
-                        CibValues.coordinator(it.document()).isPresent()
+                        CibValues.dc(it.document()).isPresent()
                                 && CibValues.isAnyHostOnline(it.document()))
                 .findFirst()
                 .map(it ->
@@ -123,14 +127,15 @@ final class InputFiles {
     }
 
     private <T> Optional<T> take(Read<T> read) {
-        read.flaws().forEach(flaws);
+        read.flaws().forEach(problems);
         return read.value();
     }
 
     private void note(Head head) {
         if (head.at().isPresent()) inputs.add(head);
         else others.add(head);
-        if (inputs.size() % DRAWING == 0) progress.show("Looking for inputs: " + inputs.size());
+        if (inputs.size() % PROGRESS_INTERVAL == 0)
+            progress.show("Looking for inputs: " + inputs.size());
     }
 
     private Supplier<Read<Head>> head(Path source, SearchResult found) {
@@ -252,7 +257,7 @@ final class InputFiles {
     }
 
     private static Instant lastOperation(Element document) {
-        return document.everything()
+        return document.selfAndDescendants()
                 .flatMap(it -> time(it, "last-rc-change").stream())
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);

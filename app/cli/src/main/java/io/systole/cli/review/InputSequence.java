@@ -34,14 +34,14 @@ final class InputSequence {
     private record Numbered(int number, Instant at) {}
 
     private final Map<Series, Numbered> latest = new HashMap<>();
-    private final Set<NodeName> coordinators = new HashSet<>();
-    private final Consumer<InputProblem> flaws;
+    private final Set<NodeName> dcs = new HashSet<>();
+    private final Consumer<InputProblem> problems;
     private final ReviewSentences words;
     private Optional<SavedInput> last = Optional.empty();
     private boolean isOutOfOrder;
 
-    InputSequence(Consumer<InputProblem> flaws, ReviewSentences words) {
-        this.flaws = flaws;
+    InputSequence(Consumer<InputProblem> problems, ReviewSentences words) {
+        this.problems = problems;
         this.words = words;
     }
 
@@ -54,8 +54,8 @@ final class InputSequence {
         if (last.filter(it -> isCopy(it, input)).isPresent()) return Position.COPY;
         last.ifPresent(before -> checkOrder(before, input));
         last = Optional.of(input);
-        CibValues.coordinator(input.document()).ifPresent(coordinators::add);
-        gap.ifPresent(flaws);
+        CibValues.dc(input.document()).ifPresent(dcs::add);
+        gap.ifPresent(problems);
         return gap.isPresent() ? Position.AFTER_GAP : Position.NEXT;
     }
 
@@ -64,7 +64,7 @@ final class InputSequence {
         var hosts =
                 last.stream()
                         .flatMap(it -> CibValues.clusterNodes(it.document()).keySet().stream())
-                        .filter(host -> !coordinators.contains(host))
+                        .filter(host -> !dcs.contains(host))
                         .map(NodeName::value)
                         .toList();
         if (hosts.isEmpty()) return Optional.empty();
@@ -79,10 +79,10 @@ final class InputSequence {
     private static boolean isCopy(SavedInput one, SavedInput other) {
         return one.at().equals(other.at())
                 && CibVersion.of(one.document()).equals(CibVersion.of(other.document()))
-                && coordinator(one).equals(coordinator(other));
+                && dcUuid(one).equals(dcUuid(other));
     }
 
-    private static String coordinator(SavedInput input) {
+    private static String dcUuid(SavedInput input) {
         return input.document().attribute("dc-uuid", "");
     }
 
@@ -93,7 +93,7 @@ final class InputSequence {
                                 .compareTo(CibVersion.of(before.document()).next())
                         >= 0) return;
         isOutOfOrder = true;
-        flaws.accept(
+        problems.accept(
                 new InputProblem(
                         InputProblem.Kind.OUT_OF_ORDER,
                         "%s is later than %s, but has an older configuration: a clock was wrong, the cluster was split, or these are two clusters."
@@ -107,7 +107,7 @@ final class InputSequence {
         String prefix = name.group(2);
         var now = new Numbered(Integer.parseInt(name.group(3)), input.at());
         var before = new ArrayList<Numbered>();
-        for (String owner : List.of(coordinator(input), directory))
+        for (String owner : List.of(dcUuid(input), directory))
             Optional.ofNullable(latest.put(new Series(owner, prefix), now)).ifPresent(before::add);
         if (before.isEmpty() || before.stream().anyMatch(it -> expected(it, now) >= now.number()))
             return Optional.empty();

@@ -21,7 +21,7 @@ public final class ReviewCommand extends Command {
     static final String DEFAULT_DIRECTORY = "/var/lib/pacemaker/pengine";
 
     final Values<String> sources =
-            options.unnamedList(
+            options.positionalList(
                     "0..*",
                     "FILE",
                     "Directories, saved inputs, or archives of crm_report or sosreport, from all hosts (default: "
@@ -77,7 +77,7 @@ public final class ReviewCommand extends Command {
                         .orElseGet(() ->
                                 layout.render(
                                         () -> ReviewJson.of(report), () -> text.all(report))));
-        html.given().ifPresent(file -> CibFiles.write(file, new ReviewPage(sentences).of(report)));
+        html.given().ifPresent(file -> CibFiles.write(file, new ReviewHtml(sentences).of(report)));
         return CommandLine.ExitCode.OK;
     }
 

@@ -17,25 +17,25 @@ import org.jspecify.annotations.Nullable;
 /// Feeds the saved inputs from their files to a [ReviewBuilder] and to the optional [StockComparison]. An instance makes one
 /// report.
 final class ReviewRun {
-    private final Set<InputProblem> flaws = new LinkedHashSet<>();
+    private final Set<InputProblem> problems = new LinkedHashSet<>();
     private final InputSequence sequence;
     private final Optional<StockComparison> comparison;
-    private @Nullable ReviewBuilder pass;
+    private @Nullable ReviewBuilder builder;
     private int copies;
 
     ReviewRun(ReviewSentences sentences, Optional<StockComparison> comparison) {
-        this.sequence = new InputSequence(flaws::add, sentences);
+        this.sequence = new InputSequence(problems::add, sentences);
         this.comparison = comparison;
     }
 
     ReviewReport over(List<Path> sources, int heldBytes, ProgressBar progress) {
-        var files = new InputFiles(sources, heldBytes, flaws::add, progress);
+        var files = new InputFiles(sources, heldBytes, problems::add, progress);
         files.forEach(this::add);
-        if (pass == null) throw nothingIn(sources);
-        Review review = pass.end(sequence.last().flatMap(files::after));
-        sequence.hostsWithoutInputs().ifPresent(flaws::add);
+        if (builder == null) throw nothingIn(sources);
+        Review review = builder.end(sequence.last().flatMap(files::after));
+        sequence.hostsWithoutInputs().ifPresent(problems::add);
         return new ReviewReport(
-                review, copies, List.copyOf(flaws), comparison.map(StockComparison::result));
+                review, copies, List.copyOf(problems), comparison.map(StockComparison::result));
     }
 
     private void add(SavedInput input) {
@@ -45,14 +45,14 @@ final class ReviewRun {
             return;
         }
         comparison.ifPresent(it -> it.add(input));
-        if (pass == null) pass = new ReviewBuilder(input);
-        else pass.add(input, position == InputSequence.Position.AFTER_GAP);
+        if (builder == null) builder = new ReviewBuilder(input);
+        else builder.add(input, position == InputSequence.Position.AFTER_GAP);
     }
 
     private Failure nothingIn(List<Path> sources) {
         return new Failure(
                 Failure.NO_INPUT,
-                ReviewText.lines(ReviewSentences.flaws(List.copyOf(flaws)))
+                ReviewText.lines(ReviewSentences.flaws(List.copyOf(problems)))
                         + "No saved input (pe-input-N.bz2) could be read in %s. Each host that has been the DC has them in %s, readable by root."
                                 .formatted(
                                         sources.stream().map(Path::toString).collect(joining(", ")),

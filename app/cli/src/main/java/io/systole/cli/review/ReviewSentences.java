@@ -192,7 +192,7 @@ record ReviewSentences(ZoneId zone) {
         return switch (outcome.verdict()) {
             case GOES_ON ->
                     outcome.assumption()
-                            .map(assumed -> goesOn(assumed, who))
+                            .map(assumed -> keepsRunning(assumed, who))
                             .orElse("keeps running");
             case HELD -> "keeps running: " + who + " is not moved";
             case SAME -> "stops too";
@@ -200,7 +200,7 @@ record ReviewSentences(ZoneId zone) {
         };
     }
 
-    private static String goesOn(Assumption assumed, String who) {
+    private static String keepsRunning(Assumption assumed, String who) {
         return switch (assumed) {
             case OUTLIVED_MIGRATION -> "keeps running, if " + who + " outlived the migration";
             case FALSE_ALARM -> "keeps running only if the alarm was false";

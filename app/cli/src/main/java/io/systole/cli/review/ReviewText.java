@@ -76,7 +76,7 @@ record ReviewText(ReviewSentences words) {
                 .formatted(
                         section.title(),
                         section.numbers().size(),
-                        Columns.within(DisplayOptions.usual().width(), rows));
+                        Columns.within(DisplayOptions.defaults().width(), rows));
     }
 
     private static List<String> row(String... cells) {
@@ -84,7 +84,7 @@ record ReviewText(ReviewSentences words) {
     }
 
     static String lines(List<String> lines) {
-        var text = new WrappedText(DisplayOptions.usual());
+        var text = new WrappedText(DisplayOptions.defaults());
         for (String line : lines)
             text.paragraph(
                     " ".repeat(line.length() - line.stripLeading().length()), printable(line));

@@ -28,7 +28,7 @@ final class StockComparison implements AutoCloseable {
 
     private final Function<Element, Optional<Element>> stock;
     private final Optional<PacemakerVersion> installed;
-    private final OrderedWork<Answer> work = new OrderedWork<>(this::note);
+    private final OrderedExecutor<Answer> work = new OrderedExecutor<>(this::note);
     private final List<ReviewReport.Different> different = new ArrayList<>();
     private final List<String> unanswered = new ArrayList<>();
     private int same;
@@ -71,7 +71,7 @@ final class StockComparison implements AutoCloseable {
 
     private List<String> differences(SavedInput input, Element graph) {
         var cib =
-                CibReader.understand(
+                CibReader.fromTree(
                         input.document(),
                         installed.orElseGet(() -> CibReader.pacemakerOf(input.document())));
         var ours = Plan.of(Scheduler.schedule(cib, input.at(), Policy.PACEMAKER));

@@ -55,7 +55,7 @@ record Timeline(ReviewSentences words, Review review) {
         }
     }
 
-    static String look(InterruptionAssessment.Kind kind) {
+    static String cssClass(InterruptionAssessment.Kind kind) {
         return "kind-" + kind.name().toLowerCase(Locale.ROOT);
     }
 
@@ -74,7 +74,7 @@ record Timeline(ReviewSentences words, Review review) {
                                 TOP + PITCH * (lines.size() + 1)));
         int height = PITCH * (lines.size() + 1);
         lines.addFirst(band("", TOP, height));
-        return picture("When each resource was interrupted", scale, TOP + height, lines);
+        return diagram("When each resource was interrupted", scale, TOP + height, lines);
     }
 
     private Markup line(String resource, List<Integer> numbers, Scale scale, int y) {
@@ -167,14 +167,14 @@ record Timeline(ReviewSentences words, Review review) {
                         .findFirst()
                         .orElse(all.getFirst());
         String title = root.resource() + ": " + ReviewSentences.what(root);
-        return Markup.of("<h3>{}</h3>{}", title, picture(title, scale, bottom, parts));
+        return Markup.of("<h3>{}</h3>{}", title, diagram(title, scale, bottom, parts));
     }
 
     private static NodeName hostAfter(PastInterruption it) {
         return it.end().map(PastInterruption.End::host).orElse(it.host());
     }
 
-    private Markup picture(String label, Scale scale, int height, List<Markup> parts) {
+    private Markup diagram(String label, Scale scale, int height, List<Markup> parts) {
         Duration step = Duration.between(scale.from(), scale.until()).dividedBy(TICKS);
         var ticks =
                 IntStream.range(0, TICKS)
@@ -234,7 +234,7 @@ record Timeline(ReviewSentences words, Review review) {
         int middle = (from + to) / 2;
         return Markup.of(
                 "<a class='gap {}' href='#n{}'><title>{}, {}, {}: {}</title><path class='down' d='M{} {}C{} {} {} {} {} {}'/><path d='M{} {}v12M{} {}v12'/></a>",
-                look(it.diagnosis().kind()),
+                cssClass(it.diagnosis().kind()),
                 number,
                 it.resource(),
                 words.time(it.began()),

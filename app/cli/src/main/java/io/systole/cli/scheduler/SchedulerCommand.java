@@ -32,7 +32,7 @@ import picocli.CommandLine;
 public final class SchedulerCommand extends Command {
     /// The operation that a subcommand performs on the [Handover].
     @FunctionalInterface
-    interface Wish {
+    interface HandoverOperation {
         HandoverResult fulfil(Handover handover, Approval consent) throws ToolException;
     }
 
@@ -104,7 +104,11 @@ public final class SchedulerCommand extends Command {
     }
 
     /// Performs the operation, prints its result, and returns the exit code.
-    int answer(Command subcommand, Approval consent, Optional<String> why, Wish operation) {
+    int execute(
+            Command subcommand,
+            Approval consent,
+            Optional<String> why,
+            HandoverOperation operation) {
         try {
             return switch (operation.fulfil(handover(subcommand), consent)) {
                 case HandoverResult.Done(var text) -> {

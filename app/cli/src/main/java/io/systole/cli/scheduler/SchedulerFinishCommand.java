@@ -24,7 +24,7 @@ final class SchedulerFinishCommand extends SchedulerSubcommand {
 
     @Override
     public Integer call() {
-        return parent.answer(
+        return parent.execute(
                 this,
                 plan.isGiven() ? Approval.PLAN_ONLY : Approval.IF_HARMLESS,
                 Optional.empty(),

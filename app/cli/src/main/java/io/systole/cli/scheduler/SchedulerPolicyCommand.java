@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /// `systole scheduler policy`: sets the scheduling policy of the whole cluster.
 final class SchedulerPolicyCommand extends SchedulerSubcommand {
     final Value<Policy> policy =
-            options.unnamed(
+            options.positional(
                     "1",
                     Policy.class,
                     "continuity|pacemaker",
@@ -36,7 +36,7 @@ final class SchedulerPolicyCommand extends SchedulerSubcommand {
 
     @Override
     public Integer call() {
-        return parent.answer(
+        return parent.execute(
                 this,
                 consent.get(),
                 reason.given(),

@@ -24,6 +24,6 @@ final class SchedulerRestartCommand extends SchedulerSubcommand {
 
     @Override
     public Integer call() {
-        return parent.answer(this, consent.get(), Optional.empty(), Handover::restart);
+        return parent.execute(this, consent.get(), Optional.empty(), Handover::restart);
     }
 }

@@ -12,7 +12,7 @@ final class SchedulerUseCommand extends SchedulerSubcommand {
     }
 
     final Value<Scheduler> scheduler =
-            options.unnamed(
+            options.positional(
                     "1",
                     Scheduler.class,
                     "systole|stock",
@@ -47,7 +47,7 @@ final class SchedulerUseCommand extends SchedulerSubcommand {
 
     @Override
     public Integer call() {
-        return parent.answer(
+        return parent.execute(
                 this,
                 consent.get(),
                 reason.given(),

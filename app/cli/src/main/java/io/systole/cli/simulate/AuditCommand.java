@@ -22,7 +22,7 @@ import picocli.CommandLine;
 /// `systole audit`: simulates the drain, failure and return of each host in a CIB file, and reports avoidable outages with fixes.
 public final class AuditCommand extends Command {
     final Value<String> file =
-            options.unnamed("1", String.class, "FILE", "The CIB; - for standard input.");
+            options.positional("1", String.class, "FILE", "The CIB; - for standard input.");
 
     final OutputFormat.Choice layout = OutputFormat.option(options);
 
@@ -52,7 +52,7 @@ public final class AuditCommand extends Command {
     public Integer call() {
         var document = CibFiles.read(file.given().orElseThrow(), err());
         var errors =
-                CibValidator.check(document.cib(), document.title()).stream()
+                CibValidator.validate(document.cib(), document.title()).stream()
                         .filter(Problem::isError)
                         .toList();
         if (!errors.isEmpty()) err().println(CibFiles.render(errors));

@@ -16,7 +16,7 @@ final class CibProblemPrinter {
     static List<Problem> find(CibFiles.Document document, SimulateOptions options) {
         return isSilent(options) && !options.isData()
                 ? List.of()
-                : CibValidator.check(document.cib(), document.title());
+                : CibValidator.validate(document.cib(), document.title());
     }
 
     static void report(

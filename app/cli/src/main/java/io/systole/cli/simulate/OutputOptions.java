@@ -45,7 +45,7 @@ final class OutputOptions {
             options.named("-G", "--save-graph")
                     .value(Path.class, "FILE", "Save the transition graph as XML.");
 
-    final Value<Path> picture =
+    final Value<Path> dotFile =
             options.named("-D", "--save-dotfile")
                     .value(Path.class, "FILE", "Save the transition graph as a Graphviz diagram.");
 

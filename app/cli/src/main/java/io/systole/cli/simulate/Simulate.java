@@ -30,10 +30,10 @@ import picocli.CommandLine;
 public final class Simulate extends Command {
     private static final int NOT_CARRIED_OUT = 1;
 
-    private final SimulateOptions asked = new SimulateOptions();
+    private final SimulateOptions simulateOptions = new SimulateOptions();
 
     public Simulate() {
-        asked.options.addTo(command());
+        simulateOptions.options.addTo(command());
         describe(
                         "simulate",
                         "Show what the scheduler would do with a CIB, and why.",
@@ -57,27 +57,27 @@ public final class Simulate extends Command {
                         "Shows the status, applies your changes to a copy, schedules, and simulates the result. Nothing is"
                                 + " changed but files that are named.",
                         "");
-        asked.modifications.options.addTo(command());
-        asked.output.options.addTo(command());
+        simulateOptions.modifications.options.addTo(command());
+        simulateOptions.output.options.addTo(command());
     }
 
     @Override
     public Integer call() {
-        var document = CibFiles.read(asked.documentName(), err());
-        var request = asked.request(document.cib(), Instant.now(), err()::println);
-        var problems = CibProblemPrinter.find(document, asked);
-        CibProblemPrinter.report(document, problems, asked, err()::println);
-        var report = Simulation.play(request);
-        new KnownNames(report.before()).check(asked, err()::println);
+        var document = CibFiles.read(simulateOptions.documentName(), err());
+        var request = simulateOptions.request(document.cib(), Instant.now(), err()::println);
+        var problems = CibProblemPrinter.find(document, simulateOptions);
+        CibProblemPrinter.report(document, problems, simulateOptions, err()::println);
+        var report = Simulation.run(request);
+        new OptionNameValidator(report.before()).check(simulateOptions, err()::println);
         warnings(report).forEach(err()::println);
         var impact = impact(report, request.policy());
         var occupied =
-                asked.isCrmSimulateFormat()
+                simulateOptions.isCrmSimulateFormat()
                         ? List.<OccupiedHost>of()
-                        : OccupiedHost.among(asked.modifications.standby.given(), report);
-        var answers = new SimulateAnswers(asked).answer(report, impact);
+                        : OccupiedHost.among(simulateOptions.modifications.standby.given(), report);
+        var answers = new SimulateAnswers(simulateOptions).answer(report, impact);
         print(text(report, problems, occupied, answers));
-        new SimulateFiles(asked, err()::println).save(report);
+        new SimulateFiles(simulateOptions, err()::println).save(report);
         if (report.isInvalid()) {
             err().println("Transition failed: terminated");
             err().println("An invalid transition was produced");
@@ -112,29 +112,31 @@ public final class Simulate extends Command {
             List<Problem> problems,
             List<OccupiedHost> occupied,
             Answers answers) {
-        boolean onlyAnswers = asked.asks() && !asked.isCrmSimulateFormat();
-        return asked.output.layout.render(
-                () -> ReportJson.data(report, problems, answers, asked.output.scores.isGiven()),
+        boolean onlyAnswers = simulateOptions.asks() && !simulateOptions.isCrmSimulateFormat();
+        return simulateOptions.output.layout.render(
+                () ->
+                        ReportJson.data(
+                                report, problems, answers, simulateOptions.output.scores.isGiven()),
                 () ->
                         onlyAnswers
-                                ? WhyText.render(answers, asked.output.display.display())
+                                ? WhyText.render(answers, simulateOptions.output.display.display())
                                 : occupied.stream().map(OccupiedHost::describe).collect(joining())
                                         + preface(answers)
-                                        + ReportText.render(report, asked.output.extras())
+                                        + ReportText.render(report, simulateOptions.output.extras())
                                         + appendix(answers));
     }
 
     private String preface(Answers answers) {
-        return asked.output.quiet.isGiven()
+        return simulateOptions.output.quiet.isGiven()
                 ? ""
                 : answers.impact()
-                        .map(it -> ImpactText.render(it, asked.output.display.display()))
+                        .map(it -> ImpactText.render(it, simulateOptions.output.display.display()))
                         .orElse("");
     }
 
     private String appendix(Answers answers) {
         return answers.isEmpty()
                 ? ""
-                : "\n" + WhyText.render(answers, asked.output.display.display());
+                : "\n" + WhyText.render(answers, simulateOptions.output.display.display());
     }
 }

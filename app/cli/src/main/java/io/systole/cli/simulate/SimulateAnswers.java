@@ -38,7 +38,7 @@ record SimulateAnswers(SimulateOptions options) {
         if (!options.isCrmSimulateFormat()) whyNots.addAll(failedMoves(schedule));
         var suspected =
                 Stream.concat(
-                        explanation.observation().alarms().stream()
+                        explanation.observation().unconfirmedFailures().stream()
                                 .filter(UnconfirmedFailureState.Open.class::isInstance)
                                 .map(UnconfirmedFailureState::resource),
                         explanation.observation().failedChecks().stream()

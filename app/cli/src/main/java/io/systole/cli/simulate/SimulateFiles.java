@@ -38,13 +38,13 @@ record SimulateFiles(SimulateOptions options, Consumer<String> warn) {
                 .given()
                 .ifPresent(path -> CibFiles.write(path, GraphXml.write(schedule.graph())));
         options.output
-                .picture
+                .dotFile
                 .given()
                 .ifPresent(path ->
                         CibFiles.write(
                                 path,
                                 DotText.write(
-                                        schedule.picture(),
+                                        schedule.diagram(),
                                         options.output.allActions.isGiven(),
                                         options.output.isVerbose())));
     }

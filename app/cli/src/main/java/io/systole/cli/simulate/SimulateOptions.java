@@ -1,7 +1,7 @@
 package io.systole.cli.simulate;
 
 import io.systole.cib.Cib;
-import io.systole.cib.rule.DateText;
+import io.systole.cib.rule.RuleDateParser;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
@@ -27,7 +27,7 @@ final class SimulateOptions {
     final Options options = new Options();
 
     final Value<String> file =
-            options.unnamed(
+            options.positional(
                     "0..1",
                     String.class,
                     "FILE",
@@ -130,7 +130,7 @@ final class SimulateOptions {
                 || output.utilization.isGiven()
                 || output.quiet.isGiven()
                 || output.graph.given().isPresent()
-                || output.picture.given().isPresent()
+                || output.dotFile.given().isPresent()
                 || !failures.given().isEmpty();
     }
 
@@ -164,7 +164,7 @@ final class SimulateOptions {
     }
 
     private static EffectiveTime time(String text, Instant present) {
-        return DateText.parse(text, present)
+        return RuleDateParser.parse(text, present)
                 .<EffectiveTime>map(instant -> new EffectiveTime.Given(text, instant))
                 .orElseThrow(() ->
                         new Failure(

@@ -56,7 +56,7 @@ public final class DoctorCommand extends ClusterCommand {
                                 HostFencing.of(cluster.cluster(), snapshot),
                                 audit,
                                 access().schedulers(),
-                                access().isRecorded()));
+                                access().isDaemonEnabled()));
         print(
                 layout.render(
                         () -> findings.stream().map(Finding::data).toList(),

@@ -33,13 +33,13 @@ final class QueryOutput {
                 query,
                 layout.given() == OutputFormat.json,
                 display,
-                Terminal.isThere() ? AnsiColors.ANSI : AnsiColors.NONE);
+                Terminal.isInteractive() ? AnsiColors.ANSI : AnsiColors.NONE);
     }
 
     static String compute(
             OperatedCluster cluster, OutputRequest request, OutputFormat.Choice layout) {
         request.query()
-                .objection(cluster.snapshot())
+                .unknownNameError(cluster.snapshot())
                 .ifPresent(it -> {
                     throw new Failure(Failure.NO_INPUT, it);
                 });

@@ -50,7 +50,7 @@ public final class StatusCommand extends ClusterCommand {
         describe(
                 "status",
                 "Show the cluster's health, and what runs where.",
-                ExitCodes.QUESTION,
+                ExitCodes.QUERY,
                 "  systole status",
                 "  systole status --watch",
                 "  systole status -o json     for scripts");
@@ -62,16 +62,16 @@ public final class StatusCommand extends ClusterCommand {
             err().println(
                             "Here, the options of crm_mon are not needed: `status` shows all that runs and all that does not, and `status --watch` keeps updating.");
         if (!watch.isGiven())
-            return QueryOutput.print(this, new Query.Status(), layout, DisplayOptions.usual());
+            return QueryOutput.print(this, new Query.Status(), layout, DisplayOptions.defaults());
         watch(connect());
         return CommandLine.ExitCode.OK;
     }
 
     /// Prints the status after each change, until the command is interrupted.
     private void watch(OperatedCluster cluster) {
-        boolean isScreen = Terminal.isThere() && !layout.isData();
+        boolean isScreen = Terminal.isInteractive() && !layout.isData();
         var height = Terminal.presentHeight();
-        var request = QueryOutput.request(new Query.Status(), layout, DisplayOptions.usual());
+        var request = QueryOutput.request(new Query.Status(), layout, DisplayOptions.defaults());
         String shown = "";
         try {
             while (true) {

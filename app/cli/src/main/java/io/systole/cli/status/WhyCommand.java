@@ -11,7 +11,7 @@ import io.systole.control.output.Query;
 /// `systole why`: explains the state of a VM or a host.
 public final class WhyCommand extends ClusterCommand {
     private final Value<String> thing =
-            options.unnamed("1", String.class, "VM|HOST", "The VM or host.");
+            options.positional("1", String.class, "VM|HOST", "The VM or host.");
     private final OutputFormat.Choice layout = OutputFormat.option(options);
     private final DisplayOptions display = DisplayOptions.of(options);
 
@@ -20,7 +20,7 @@ public final class WhyCommand extends ClusterCommand {
         describe(
                 "why",
                 "Explain where a VM runs, or the state of a host.",
-                ExitCodes.QUESTION,
+                ExitCodes.QUERY,
                 "  systole why web",
                 "  systole why xen2");
     }

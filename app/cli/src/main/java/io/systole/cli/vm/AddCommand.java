@@ -21,7 +21,7 @@ import java.util.Optional;
 final class AddCommand extends ClusterCommand {
 
     private final Values<String> names =
-            options.unnamedList("0..*", "DOMAIN", "A libvirt domain or Xen guest on any host.");
+            options.positionalList("0..*", "DOMAIN", "A libvirt domain or Xen guest on any host.");
     private final Value<Path> file =
             options.named("--file")
                     .value(

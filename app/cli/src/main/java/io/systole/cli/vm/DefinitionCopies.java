@@ -21,20 +21,20 @@ final class DefinitionCopies {
     /// The hosts on which a definition file is read and written, and whether it is on shared storage.
     ///
     /// @param hosts the VM's own host comes first
-    record Keepers(List<NodeName> hosts, boolean isShared) {}
+    record FileHosts(List<NodeName> hosts, boolean isShared) {}
 
     /// @param lacking the hosts that don't receive this version
     record Planned(DefinitionVersion version, List<NodeName> lacking, boolean isWritten) {}
 
     private final TargetHosts hosts;
-    private final Map<String, Keepers> keepers;
+    private final Map<String, FileHosts> keepers;
     private final Map<NodeName, Map<Call, Reply>> contents;
     private final Map<NodeName, List<Call>> firstWrites = new LinkedHashMap<>();
     private final Map<NodeName, List<Call>> otherWrites = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
 
     /// @param keepers the hosts of each definition file, by its path
-    DefinitionCopies(TargetHosts hosts, Map<String, Keepers> keepers) {
+    DefinitionCopies(TargetHosts hosts, Map<String, FileHosts> keepers) {
         this.hosts = hosts;
         this.keepers = keepers;
         this.contents =
@@ -47,7 +47,7 @@ final class DefinitionCopies {
                                         .toList());
     }
 
-    private Keepers keepers(String file) {
+    private FileHosts keepers(String file) {
         return Objects.requireNonNull(keepers.get(file));
     }
 
@@ -116,7 +116,7 @@ final class DefinitionCopies {
                                             ? "; the former file is kept as *.previous"
                                             : ""));
         return new Planned(
-                version, keepers(file).isShared() ? List.of() : hosts.silent(), isWritten);
+                version, keepers(file).isShared() ? List.of() : hosts.unreachable(), isWritten);
     }
 
     List<String> remarks() {

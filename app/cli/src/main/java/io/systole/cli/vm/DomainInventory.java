@@ -120,10 +120,10 @@ final class DomainInventory {
 
     /// @throws Failure if the guest was not found running, and a host has not answered
     void requireKnownState(String domain) {
-        if (host(domain).isEmpty() && !hosts.silent().isEmpty())
+        if (host(domain).isEmpty() && !hosts.unreachable().isEmpty())
             throw refusal(
                     "%s may run on %s (no answer), and the cluster would start a second copy. Add it with --stopped, and start it when you know that it does not run there."
-                            .formatted(domain, NameList.or(hosts.silent())));
+                            .formatted(domain, NameList.or(hosts.unreachable())));
     }
 
     Found find(String domain) {

@@ -34,7 +34,7 @@ import java.util.SequencedMap;
 final class EditCommand extends ClusterCommand {
     private final TextEditor editor;
     private final Values<String> names =
-            options.unnamedList("0..*", "VM", "The VM. With --sync any number (default: all).");
+            options.positionalList("0..*", "VM", "The VM. With --sync any number (default: all).");
     private final Value<Path> file =
             options.named("--file")
                     .value(Path.class, "FILE", "The new definition (default: open $EDITOR).");
@@ -119,7 +119,7 @@ final class EditCommand extends ClusterCommand {
                         "%s can't be reached. --from names another host.".formatted(source));
         }
         var storage = new StorageLocator(hosts, vms.stream().map(ConfiguredVm::file));
-        var keepers = new LinkedHashMap<String, DefinitionCopies.Keepers>();
+        var keepers = new LinkedHashMap<String, DefinitionCopies.FileHosts>();
         for (ConfiguredVm vm : vms) keepers.put(vm.file(), storage.keepers(vm.file(), vm.home()));
         return new DefinitionCopies(hosts, keepers);
     }

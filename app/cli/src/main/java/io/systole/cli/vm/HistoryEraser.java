@@ -16,20 +16,20 @@ import java.util.List;
 ///
 /// @param remedy the sentence that follows an error
 record HistoryEraser(OperatedCluster cluster, String remedy) {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(10);
     private static final int ATTEMPTS = 5;
 
     /// Erases the histories, and returns a CIB in which no host has them.
     Element erase(List<String> resources) throws InterruptedException {
-        Instant deadline = cluster.now().plus(PATIENCE);
+        Instant deadline = cluster.now().plus(TIMEOUT);
         Instant next = cluster.now();
         String error = "no answer";
         while (true) {
             Element document = cluster.document();
             List<String> left =
                     resources.stream()
-                            .filter(it -> !ResourceRelease.remembering(document, it).isEmpty())
+                            .filter(it -> !ResourceRelease.hostsWithHistory(document, it).isEmpty())
                             .toList();
             if (left.isEmpty()) return document;
             if (cluster.now().isAfter(deadline))

@@ -164,10 +164,10 @@ final class LibvirtTakeover {
         remarks.add(
                 "libvirt keeps the %s of %s local to one host. Systole keeps a copy in %s, and restores it before each start."
                         .formatted(HostUse.describeState(files), domain.vm(), place));
-        if (!domain.isRunning() && !hosts.silent().isEmpty())
+        if (!domain.isRunning() && !hosts.unreachable().isEmpty())
             remarks.add(
                     "Warning: if %s last ran on %s (no answer), its latest state is there, and is not used."
-                            .formatted(domain.vm(), NameList.or(hosts.silent())));
+                            .formatted(domain.vm(), NameList.or(hosts.unreachable())));
     }
 
     /// Plans the removal of libvirt's own definition, unless libvirt would then delete the only TPM state at the next stop.

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 /// returns only when the VM has left the cluster, because no daemon would finish the removal.
 final class RemoveCommand extends ClusterCommand {
     private final Value<String> vm =
-            options.unnamed(
+            options.positional(
                     "1", String.class, "VM", "The VM. Its disks and its definition are kept.");
     private final Flag stop =
             options.named("--stop").flag("Stop it first. What depends on it keeps running.");
@@ -38,7 +38,7 @@ final class RemoveCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         OperatedCluster cluster = connect();
-        var vms = new ArrayList<>(cluster.snapshot().observe().configured().machines());
+        var vms = new ArrayList<>(cluster.snapshot().observe().configured().vms());
         String name = vm.given().orElseThrow();
         if (!vms.contains(name) && ResourceRelease.resources(cluster.document()).contains(name)) {
             if (stop.isGiven())
@@ -75,7 +75,7 @@ final class RemoveCommand extends ClusterCommand {
     private void awaitStop(RequestExecution execution, RemoveVm request, OperatedCluster cluster)
             throws InterruptedException {
         Progress progress =
-                execution.follower().until(request::progress, change.latest(cluster.now()));
+                execution.watcher().until(request::progress, change.deadline(cluster.now()));
         if (progress instanceof Progress.Blocked(var sentence))
             throw new Failure(ExitCodes.BLOCKED, sentence + "\n" + request.remedy());
         if (progress instanceof Progress.UnderWay)

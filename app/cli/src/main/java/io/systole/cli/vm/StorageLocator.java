@@ -77,10 +77,10 @@ final class StorageLocator {
     }
 
     /// Returns the hosts on which a definition is read and written. On shared storage that is only one.
-    DefinitionCopies.Keepers keepers(String file, NodeName preferred) {
+    DefinitionCopies.FileHosts keepers(String file, NodeName preferred) {
         List<NodeName> able = users(file, preferred);
         boolean isShared = on(preferred).isShared(file);
-        return new DefinitionCopies.Keepers(isShared ? List.of(able.getFirst()) : able, isShared);
+        return new DefinitionCopies.FileHosts(isShared ? List.of(able.getFirst()) : able, isShared);
     }
 
     /// Returns the resources that provide the files, including optional images, because QEMU keeps their storage busy too.

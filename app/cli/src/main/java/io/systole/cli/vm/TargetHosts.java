@@ -45,12 +45,12 @@ final class TargetHosts {
     /// This host.
     final NodeName here;
 
-    private final DomainHosts port;
+    private final DomainHosts domainHosts;
     private final List<NodeName> answering;
 
-    private TargetHosts(OperatedCluster cluster, DomainHosts port) {
+    private TargetHosts(OperatedCluster cluster, DomainHosts domainHosts) {
         this.cluster = cluster;
-        this.port = port;
+        this.domainHosts = domainHosts;
         this.answering = new ArrayList<>(cluster.snapshot().hosts());
         this.here =
                 cluster.cluster()
@@ -104,13 +104,13 @@ final class TargetHosts {
     }
 
     /// Returns the hosts that have not answered.
-    List<NodeName> silent() {
+    List<NodeName> unreachable() {
         return cluster.snapshot().hosts().stream().filter(it -> !answering.contains(it)).toList();
     }
 
     /// Returns a warning if a host has not answered.
     Stream<String> leftOut() {
-        List<NodeName> others = silent();
+        List<NodeName> others = unreachable();
         return others.isEmpty()
                 ? Stream.empty()
                 : Stream.of(
@@ -120,7 +120,7 @@ final class TargetHosts {
 
     /// Sends one call and returns the reply, even an error. It throws only if the host is unreachable.
     Reply attempt(NodeName host, Call call) {
-        Reply reply = port.ask(host, List.of(call)).getFirst();
+        Reply reply = domainHosts.execute(host, List.of(call)).getFirst();
         if (reply.outcome() == Outcome.UNREACHABLE) throw failure(host, call, reply, UNCHANGED);
         return reply;
     }
@@ -166,7 +166,7 @@ final class TargetHosts {
                 asked.put(
                         host,
                         CompletableFuture.supplyAsync(
-                                () -> port.ask(host, own), Thread::startVirtualThread));
+                                () -> domainHosts.execute(host, own), Thread::startVirtualThread));
         }
         var replies = new LinkedHashMap<NodeName, List<Reply>>();
         asked.forEach((host, future) -> replies.put(host, future.join()));

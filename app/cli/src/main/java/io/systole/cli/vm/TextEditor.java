@@ -25,7 +25,7 @@ record TextEditor(Optional<String> command) {
 
     /// Returns a temporary file with the edited text, which only this user may read.
     Path edit(String text, String vm, String extension) throws InterruptedException {
-        if (command.isEmpty() && !Terminal.isThere())
+        if (command.isEmpty() && !Terminal.isInteractive())
             throw new Failure(
                     Failure.USAGE, "There is no terminal for an editor. Use --file or --sync.");
         try {

@@ -216,7 +216,7 @@ final class VmImporter {
 
     int run(RequestExecution execution) throws InterruptedException {
         var storage = new StorageLocator(hosts, candidates.stream().flatMap(this::sources));
-        var keepers = new LinkedHashMap<String, DefinitionCopies.Keepers>();
+        var keepers = new LinkedHashMap<String, DefinitionCopies.FileHosts>();
         for (Candidate vm : candidates)
             keepers.put(path(vm, storage), storage.keepers(path(vm, storage), vm.home()));
         var copies = new DefinitionCopies(hosts, keepers);

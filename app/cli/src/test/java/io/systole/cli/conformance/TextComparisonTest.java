@@ -25,23 +25,23 @@ class TextComparisonTest {
 
     @Test
     void numbersAndOrderOfAGraphAreNoDifference() {
-        assertTrue(TextComparison.equivalent(RecordedText.GRAPH, GRAPH, RENUMBERED));
-        assertFalse(TextComparison.strict(RecordedText.GRAPH, GRAPH, RENUMBERED));
+        assertTrue(TextComparison.equivalent(OutputKind.GRAPH, GRAPH, RENUMBERED));
+        assertFalse(TextComparison.strict(OutputKind.GRAPH, GRAPH, RENUMBERED));
     }
 
     @Test
     void anotherParameterOrAnotherInputIsADifference() {
         assertFalse(
                 TextComparison.equivalent(
-                        RecordedText.GRAPH, GRAPH, GRAPH.replace("b=\"1\"", "b=\"2\"")));
+                        OutputKind.GRAPH, GRAPH, GRAPH.replace("b=\"1\"", "b=\"2\"")));
         assertFalse(
                 TextComparison.equivalent(
-                        RecordedText.GRAPH, GRAPH, GRAPH.replaceAll("<trigger>.*</trigger>", "")));
+                        OutputKind.GRAPH, GRAPH, GRAPH.replaceAll("<trigger>.*</trigger>", "")));
     }
 
     @Test
     void whatIsNoGraphEqualsNothing() {
-        assertFalse(TextComparison.equivalent(RecordedText.GRAPH, "<a", "<a"));
+        assertFalse(TextComparison.equivalent(OutputKind.GRAPH, "<a", "<a"));
     }
 
     @Test
@@ -59,30 +59,30 @@ class TextComparisonTest {
         String executedOtherwise = summary.replace("  * one\n  * two", "  * two\n  * one");
         String reportedOtherwise =
                 summary.replace("  * Start  a\n  * Start  b", "  * Start  b\n  * Start  a");
-        assertTrue(TextComparison.equivalent(RecordedText.SUMMARY, summary, executedOtherwise));
-        assertFalse(TextComparison.strict(RecordedText.SUMMARY, summary, executedOtherwise));
-        assertFalse(TextComparison.equivalent(RecordedText.SUMMARY, summary, reportedOtherwise));
+        assertTrue(TextComparison.equivalent(OutputKind.SUMMARY, summary, executedOtherwise));
+        assertFalse(TextComparison.strict(OutputKind.SUMMARY, summary, executedOtherwise));
+        assertFalse(TextComparison.equivalent(OutputKind.SUMMARY, summary, reportedOtherwise));
     }
 
     @Test
     void repeatedScoresCountOnlyStrictly() {
-        assertTrue(TextComparison.equivalent(RecordedText.SCORES, "a\nb\n", "b\na\nb\n"));
-        assertFalse(TextComparison.strict(RecordedText.SCORES, "a\nb\n", "b\na\nb\n"));
-        assertTrue(TextComparison.strict(RecordedText.SCORES, "\na\nb\n", "b\na\n"));
+        assertTrue(TextComparison.equivalent(OutputKind.SCORES, "a\nb\n", "b\na\nb\n"));
+        assertFalse(TextComparison.strict(OutputKind.SCORES, "a\nb\n", "b\na\nb\n"));
+        assertTrue(TextComparison.strict(OutputKind.SCORES, "\na\nb\n", "b\na\n"));
     }
 
     @Test
     void linesOfAPictureAreSortedAndReportedOnce() {
         assertTrue(
                 TextComparison.strict(
-                        RecordedText.DOT,
+                        OutputKind.DOT,
                         "digraph {\n\"a\"\n\"b\"\n}\n",
                         " digraph {\n\"b\"\n\"a\"\n\"b\"\n}\n"));
     }
 
     @Test
     void whiteSpaceNeverCounts() {
-        assertTrue(TextComparison.strict(RecordedText.SUMMARY, "A:\n  * b c\n", "A:\n\n\t*  bc"));
+        assertTrue(TextComparison.strict(OutputKind.SUMMARY, "A:\n  * b c\n", "A:\n\n\t*  bc"));
     }
 
     @Test

@@ -93,7 +93,7 @@ class BalanceTest {
     private String places() {
         var running = dev.cluster().running();
         for (String vm : List.of("a", "b", "c"))
-            assertEquals(0, running.measured(vm, dev.now()).stops(), vm);
+            assertEquals(0, running.counters(vm, dev.now()).stops(), vm);
         return Stream.of("a", "b", "c")
                 .map(it -> running.host(it).orElseThrow().value())
                 .collect(Collectors.joining(" "));
@@ -152,7 +152,7 @@ class BalanceTest {
                         "<rsc_colocation id='with' rsc='ip' with-rsc='a' score='INFINITY'/>");
         type("balance");
         assertEquals("h1 h2 h3", places());
-        assertEquals(0, dev.cluster().running().measured("ip", dev.now()).stops());
+        assertEquals(0, dev.cluster().running().counters("ip", dev.now()).stops());
     }
 
     @Test

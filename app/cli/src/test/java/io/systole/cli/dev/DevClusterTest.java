@@ -37,8 +37,8 @@ class DevClusterTest {
     private void settle() {
         Instant latest = dev.now().plus(Duration.ofHours(6));
         do dev.step();
-        while (!dev.isAtRest() && dev.now().isBefore(latest));
-        assertTrue(dev.isAtRest(), "the cluster comes to rest");
+        while (!dev.isIdle() && dev.now().isBefore(latest));
+        assertTrue(dev.isIdle(), "the cluster comes to rest");
     }
 
     private void drain(NodeName host) {
@@ -50,7 +50,7 @@ class DevClusterTest {
     }
 
     private ResourceCounters measured(String machine) {
-        return dev.cluster().running().measured(machine, dev.now());
+        return dev.cluster().running().counters(machine, dev.now());
     }
 
     private int stops() {
@@ -126,7 +126,8 @@ class DevClusterTest {
                 before.child("constraints").orElseThrow().children().size(),
                 after.child("constraints").orElseThrow().children().size());
         assertFalse(
-                after.everything().anyMatch(it -> it.attribute("name", "").startsWith("systole-")));
+                after.selfAndDescendants()
+                        .anyMatch(it -> it.attribute("name", "").startsWith("systole-")));
     }
 
     @Test
@@ -248,7 +249,7 @@ class DevClusterTest {
     @Test
     void aMonitorNoticesADeadMachineAndItIsStartedAgain() {
         assertTrue(dev.cluster().resourceFaults().crash("domU1").orElseThrow().isNoticed());
-        assertFalse(dev.isAtRest());
+        assertFalse(dev.isIdle());
         settle();
         assertEquals(Optional.of(XEN1), host("domU1"));
         assertEquals(0, measured("domU1").stops(), "what is dead can't be stopped");

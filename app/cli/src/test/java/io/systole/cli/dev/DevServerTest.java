@@ -50,7 +50,7 @@ class DevServerTest {
                                             Thread::sleep);
                             try (var server = dev.serve(0)) {
                                 url.complete(server.url());
-                                dev.converse(keyboard, true, _ -> {});
+                                dev.runInteractive(keyboard, true, _ -> {});
                             } catch (InterruptedException ended) {
                                 url.completeExceptionally(ended);
                             }

@@ -25,7 +25,7 @@ class ExamplesTest {
                 CibValues.withOption(
                         Documents.read(example).root(), "scheduling-policy", policy.toString());
         return new DevSession(document, example.title(), new ClockSpeed.Max(), 1, _ -> {})
-                .play(new PlainView(new PrintWriter(text)));
+                .runDemo(new PlainView(new PrintWriter(text)));
     }
 
     @ParameterizedTest
@@ -68,7 +68,7 @@ class ExamplesTest {
         Element order =
                 Documents.read(Example.FOUNDING)
                         .root()
-                        .everything()
+                        .selfAndDescendants()
                         .filter(element -> element.is("rsc_order"))
                         .findFirst()
                         .orElseThrow();
@@ -101,8 +101,8 @@ class ExamplesTest {
     void theStatusThatIsPlayedIsThatOfAClusterAtRestToTheStockSchedulerToo() {
         var dev = new DevCluster(Documents.read(Example.OFFICE).root(), 1);
         do dev.step();
-        while (!dev.isAtRest());
-        var cib = CibReader.understand(dev.cluster().document());
+        while (!dev.isIdle());
+        var cib = CibReader.fromTree(dev.cluster().document());
         assertFalse(Scheduler.schedule(cib, dev.now(), Policy.PACEMAKER).graph().hasWork());
     }
 }

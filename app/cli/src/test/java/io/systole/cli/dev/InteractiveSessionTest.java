@@ -26,7 +26,7 @@ class InteractiveSessionTest {
         for (String line : lines) keyboard.typed(line);
         keyboard.closed();
         return new DevSession(document, "by hand", new ClockSpeed.Max(), 1, _ -> {})
-                .converse(keyboard, true, line -> text.append(line).append('\n'));
+                .runInteractive(keyboard, true, line -> text.append(line).append('\n'));
     }
 
     private void assertSaid(String part) {

@@ -14,7 +14,7 @@ class PlaybackTest {
 
     private static MaintenanceSummary play(ClockSpeed pace, View view) throws InterruptedException {
         var document = Documents.read(Example.FOUNDING).root();
-        return new DevSession(document, "a story", pace, 1, _ -> {}).play(view);
+        return new DevSession(document, "a story", pace, 1, _ -> {}).runDemo(view);
     }
 
     @Test

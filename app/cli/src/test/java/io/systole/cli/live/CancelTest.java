@@ -35,7 +35,7 @@ class CancelTest extends SimulatedCommands {
         assertReported("domU1 could not migrate from xen1 to xen2: it was cancelled.");
         assertReported("domU1 runs on xen1");
         assertNeverLeft();
-        assertTrue(CibValues.isSame(before, cluster.document()));
+        assertTrue(CibValues.hasSameConfiguration(before, cluster.document()));
     }
 
     @Test
@@ -45,7 +45,7 @@ class CancelTest extends SimulatedCommands {
         assertEquals(0, type("cancel domU1"), () -> out + err);
         assertReported("domU1 will probably arrive on xen2");
         assertFalse(out.contains("stays on xen1"), out);
-        assertEquals(2, cluster.running().measured("domU1", cluster.now()).migrations());
+        assertEquals(2, cluster.running().counters("domU1", cluster.now()).migrations());
         assertNothingStopped();
     }
 
@@ -83,7 +83,7 @@ class CancelTest extends SimulatedCommands {
         assertReported("domU1 runs on %s.".formatted(source));
         cluster.runTo(cluster.now().plusSeconds(600));
         assertEquals(Optional.of(source), host("domU1"));
-        assertEquals(2, cluster.running().measured("domU1", cluster.now()).migrations());
+        assertEquals(2, cluster.running().counters("domU1", cluster.now()).migrations());
         assertNothingStopped();
     }
 
@@ -176,7 +176,7 @@ class CancelTest extends SimulatedCommands {
         assertEquals(0, type("maintenance resume --work true"), () -> out + err);
         cluster.runTo(cluster.now().plusSeconds(600));
         assertEquals(Optional.of(XEN2), host("domU1"));
-        assertEquals(1, cluster.running().measured("domU1", cluster.now()).migrations());
+        assertEquals(1, cluster.running().counters("domU1", cluster.now()).migrations());
     }
 
     @Test
@@ -242,7 +242,7 @@ class CancelTest extends SimulatedCommands {
     private void assertNeverLeft() {
         cluster.runTo(cluster.now().plusSeconds(600));
         assertEquals(Optional.of(XEN1), host("domU1"));
-        assertEquals(0, cluster.running().measured("domU1", cluster.now()).migrations());
+        assertEquals(0, cluster.running().counters("domU1", cluster.now()).migrations());
         assertNothingStopped();
     }
 

@@ -145,8 +145,8 @@ class CheckTest extends SimulatedCommands {
         while (cluster.host(XEN2).calls().stream()
                 .noneMatch(it -> it.call().resource().equals("domU1"))) cluster.step();
         Instant began = cluster.now();
-        int starts = cluster.running().measured("domU2", began).starts();
-        while (cluster.running().measured("domU2", began).starts() == starts) cluster.step();
+        int starts = cluster.running().counters("domU2", began).starts();
+        while (cluster.running().counters("domU2", began).starts() == starts) cluster.step();
         return Duration.between(began, cluster.now());
     }
 
@@ -164,7 +164,7 @@ class CheckTest extends SimulatedCommands {
         assertEquals(306, waitAfterLoss().toSeconds());
         type("why domU1");
         assertReported("domU1 is unhealthy: its check has failed after its start on xen2");
-        assertEquals(2, cluster.running().measured("domU1", cluster.now()).starts());
+        assertEquals(2, cluster.running().counters("domU1", cluster.now()).starts());
     }
 
     @ParameterizedTest

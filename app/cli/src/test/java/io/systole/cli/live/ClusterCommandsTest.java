@@ -112,7 +112,7 @@ class ClusterCommandsTest extends SimulatedCommands {
         Element before = cluster.document();
         assertEquals(0, type("migrate domU2 xen1"));
         assertEquals(Optional.of(XEN1), host("domU2"));
-        assertTrue(CibValues.isSame(before, cluster.document()));
+        assertTrue(CibValues.hasSameConfiguration(before, cluster.document()));
         assertNothingStopped();
     }
 
@@ -127,7 +127,7 @@ class ClusterCommandsTest extends SimulatedCommands {
     void aVmThatWouldMigrateBackAtOnceIsNotMigrated() {
         assertEquals(12, type("migrate domU2 xen1"));
         assertTrue(err.contains("domU2 prefers xen2"), err);
-        assertEquals(0, cluster.running().measured("domU2", cluster.now()).migrations());
+        assertEquals(0, cluster.running().counters("domU2", cluster.now()).migrations());
     }
 
     @Test

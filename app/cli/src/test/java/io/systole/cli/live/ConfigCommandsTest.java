@@ -27,7 +27,7 @@ class ConfigCommandsTest extends SimulatedCommands {
 
     @BeforeEach
     void changeTheConfiguration() throws IOException {
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             before = write(journal, 90);
             type("pin domU2 xen2");
             write(journal, 60);

@@ -52,11 +52,11 @@ class DependCommandTest extends TextbookCommands {
     private void expectNoChange(String line, int exitCode, String... parts) {
         Element before = cluster.document();
         expect(line, exitCode, parts);
-        assertTrue(CibValues.isSame(before, cluster.document()), line);
+        assertTrue(CibValues.hasSameConfiguration(before, cluster.document()), line);
     }
 
     private int stops(String vm) {
-        return cluster.running().measured(vm, cluster.now()).stops();
+        return cluster.running().counters(vm, cluster.now()).stops();
     }
 
     // ---- Dependencies.
@@ -77,7 +77,7 @@ class DependCommandTest extends TextbookCommands {
                 constraints("then", "web").toString());
         expect("depend web --on db --remove", 0, "web starts without waiting for db.");
         expectNoChange("depend web --on db --remove", 0, "There is no such dependency.");
-        assertTrue(CibValues.isSame(before, cluster.document()));
+        assertTrue(CibValues.hasSameConfiguration(before, cluster.document()));
         assertNothingStopped();
     }
 
@@ -207,7 +207,7 @@ class DependCommandTest extends TextbookCommands {
             expect("depend " + words, 0, "If db fails, ", said);
             cluster.resourceFaults().crash("db");
             pass(300);
-            assertEquals(2, cluster.running().measured("db", cluster.now()).starts(), policy);
+            assertEquals(2, cluster.running().counters("db", cluster.now()).starts(), policy);
             String vm = words.substring(0, words.indexOf(' '));
             assertEquals(said.contains("keeps running") ? 0 : 1, stops(vm), policy);
             assertTrue(host(vm).isPresent(), policy);
@@ -289,14 +289,14 @@ class DependCommandTest extends TextbookCommands {
         }
         var graph =
                 new DependencyGraph(
-                        CibReader.understand(
+                        CibReader.fromTree(
                                 xml(
                                         "<cib><configuration><resources>%s</resources><constraints>%s</constraints></configuration></cib>"
                                                 .formatted(resources, orderings))));
         String text = DependencyTree.format(graph, graph.dependencies(), Display.PORTABLE);
         var words = new HashSet<>(List.of(text.split("[\\s,:]+")));
         assertTrue(IntStream.range(0, 1000).allMatch(i -> words.contains("vm" + i)));
-        assertTrue(text.lines().allMatch(line -> line.length() <= Display.USUAL_WIDTH));
+        assertTrue(text.lines().allMatch(line -> line.length() <= Display.DEFAULT_WIDTH));
         return text.lines().toList();
     }
 

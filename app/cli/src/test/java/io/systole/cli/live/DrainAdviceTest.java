@@ -92,7 +92,7 @@ class DrainAdviceTest extends TextbookCommands {
         Element before = cluster.document();
         expect("drain kvm2 --yes", 12, "kvm2 can NOT be emptied", "Nothing has been changed.");
         pass(60);
-        assertTrue(CibValues.isSame(before, cluster.document()));
+        assertTrue(CibValues.hasSameConfiguration(before, cluster.document()));
         assertEquals(Optional.of(KVM2), host("vip"));
     }
 
@@ -153,6 +153,6 @@ class DrainAdviceTest extends TextbookCommands {
     @Test
     void aMaintenanceRunInterruptsNothingOnlyToBringItBack() {
         expect("maintenance run kvm2 --yes --work true", 0);
-        assertEquals(1, cluster.running().measured("vip", cluster.now()).stops());
+        assertEquals(1, cluster.running().counters("vip", cluster.now()).stops());
     }
 }

@@ -66,14 +66,14 @@ class HistoryCommandTest {
                         founding,
                         new SimulatedCluster.Setup(
                                 start, usual.seed(), usual.faults(), usual.scheduling()));
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             cluster.watch(document -> write(journal, cluster.now(), document));
             cluster.powerOn();
             cluster.runTo(start.plusSeconds(600));
             Element document = cluster.document();
             NodeName host = CibValues.hosts(document).firstEntry().getKey();
             Element drained = Drain.begin(document, host, cluster.now());
-            cluster.change(document, Drain.because(drained, host, "new kernel"));
+            cluster.change(document, Drain.withReason(drained, host, "new kernel"));
             cluster.runTo(start.plusSeconds(1200));
         }
     }

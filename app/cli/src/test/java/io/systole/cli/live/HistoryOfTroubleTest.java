@@ -67,7 +67,7 @@ class HistoryOfTroubleTest extends SimulatedCommands {
     }
 
     private String journal() throws IOException {
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             for (JournalEntry entry : entries) journal.write(entry.at(), entry.update());
         }
         return " --journal " + directory;
@@ -120,7 +120,7 @@ class HistoryOfTroubleTest extends SimulatedCommands {
         entries.removeIf(it ->
                 it.update()
                         .document()
-                        .everything()
+                        .selfAndDescendants()
                         .anyMatch(rule -> rule.id().startsWith("cli-prefer")));
 
         type("history db" + journal());

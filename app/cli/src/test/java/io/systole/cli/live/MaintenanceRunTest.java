@@ -66,7 +66,7 @@ class MaintenanceRunTest extends TextbookCommands {
                 "kvm1: 1 resource moves live");
         expect("maintenance abort --plan", 10, "kvm1: skipped");
         expect("maintenance pause --plan", 10, "kvm1: paused");
-        assertTrue(CibValues.isSame(before, cluster.document()));
+        assertTrue(CibValues.hasSameConfiguration(before, cluster.document()));
     }
 
     @Test
@@ -87,6 +87,6 @@ class MaintenanceRunTest extends TextbookCommands {
     }
 
     private long stops(String resource) {
-        return cluster.running().measured(resource, cluster.now()).stops();
+        return cluster.running().counters(resource, cluster.now()).stops();
     }
 }

@@ -99,7 +99,7 @@ class MigrationTroubleTest extends TextbookCommands {
         expect("cleanup web --yes", 0);
         pass(60);
         expect("drain kvm1", 0, "kvm1 is empty");
-        assertEquals(0, cluster.running().measured("web", cluster.now()).twice());
+        assertEquals(0, cluster.running().counters("web", cluster.now()).twice());
     }
 
     @Test

@@ -79,7 +79,7 @@ class PrecheckTest extends SimulatedCommands {
         Element before = cluster.document();
         assertEquals(12, type("migrate domU1 xen2 --force"), () -> out + err);
         assertReported("domU1 stays where it is: its migration has failed once to xen2 (" + ERROR);
-        assertTrue(CibValues.isSame(before, cluster.document()));
+        assertTrue(CibValues.hasSameConfiguration(before, cluster.document()));
     }
 
     @Test

@@ -65,7 +65,7 @@ class PromisedAnswersTest extends SimulatedCommands {
     void commandsKeepTheirExitCodesFieldsAndChanges(Path script) throws Exception {
         var promised = new ArrayList<String>();
         var offered = new LinkedHashSet<String>();
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             writeTo(journal);
             for (String paragraph : Files.readString(script).split("\n\n")) {
                 String command = paragraph.lines().findFirst().orElseThrow();

@@ -212,7 +212,7 @@ class PromisedRecordsTest extends SimulatedCommands {
     }
 
     private static int checksum(Element document) {
-        return document.everything()
+        return document.selfAndDescendants()
                 .map(part -> part.name() + new TreeMap<>(part.attributes()))
                 .toList()
                 .hashCode();

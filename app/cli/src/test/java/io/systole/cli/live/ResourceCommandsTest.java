@@ -34,7 +34,7 @@ class ResourceCommandsTest extends SimulatedCommands {
         assertReported("domU2 is stopped on request already.");
         assertEquals(0, type("start domU2"));
         assertReported("domU2 runs on xen2.");
-        assertTrue(CibValues.isSame(before, cluster.document()));
+        assertTrue(CibValues.hasSameConfiguration(before, cluster.document()));
     }
 
     @Test
@@ -52,8 +52,8 @@ class ResourceCommandsTest extends SimulatedCommands {
         assertEquals(0, type("restart domU2"));
         assertReported("domU2 stops on xen2 and starts again there");
         assertReported("domU2 runs on xen2.");
-        assertEquals(1, cluster.running().measured("domU2", cluster.now()).stops());
-        assertTrue(CibValues.isSame(before, cluster.document()));
+        assertEquals(1, cluster.running().counters("domU2", cluster.now()).stops());
+        assertTrue(CibValues.hasSameConfiguration(before, cluster.document()));
     }
 
     @Test

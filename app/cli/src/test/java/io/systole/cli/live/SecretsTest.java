@@ -58,7 +58,7 @@ class SecretsTest extends SimulatedCommands {
         cluster.watch(documents::add);
         cluster.change(cluster.document(), withPassword(cluster.document(), "hunter-new"));
         assertEquals(0, type("pin domU1 xen2 --yes"), out + err);
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             for (Element document : documents) {
                 written = written.plusSeconds(1);
                 journal.write(written, new CibUpdate(document, Optional.empty()));
@@ -112,7 +112,8 @@ class SecretsTest extends SimulatedCommands {
 
     private void assertPassword(String password) {
         assertTrue(
-                CibValues.isSame(withPassword(cluster.document(), password), cluster.document()),
+                CibValues.hasSameConfiguration(
+                        withPassword(cluster.document(), password), cluster.document()),
                 password);
     }
 

@@ -122,8 +122,8 @@ abstract class SimulatedCommands {
     }
 
     void assertNothingStopped() {
-        for (String machine : cluster.resources().machines())
-            assertEquals(0, cluster.running().measured(machine, cluster.now()).stops(), machine);
+        for (String machine : cluster.resources().vms())
+            assertEquals(0, cluster.running().counters(machine, cluster.now()).stops(), machine);
     }
 
     // ---- Other documents.

@@ -150,7 +150,7 @@ class WaitCommandTest extends TextbookCommands {
                                 .filter(_ ->
                                         call.is(Task.START)
                                                 && call.resource().startsWith("storage"));
-        changeNow(document -> Drain.endAlone(document, KVM1));
+        changeNow(document -> Drain.endWithoutReturn(document, KVM1));
         expect("wait --timeout 1h", 12, "storage is down on kvm1");
     }
 
@@ -174,7 +174,7 @@ class WaitCommandTest extends TextbookCommands {
         expect("migrate web kvm3 --no-wait", 0);
         Element requested = cluster.document();
         expect("wait --timeout 2m", 75, "Waiting for systoled on the DC to complete a request.");
-        assertTrue(CibValues.isSame(requested, cluster.document()));
+        assertTrue(CibValues.hasSameConfiguration(requested, cluster.document()));
     }
 
     @Test

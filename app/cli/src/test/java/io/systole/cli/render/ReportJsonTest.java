@@ -60,7 +60,7 @@ class ReportJsonTest {
         return switch (CibReader.read(text, "test.xml")) {
             case ReadResult.Refused(var problems) -> throw new AssertionError(problems.toString());
             case ReadResult.Read(var cib) ->
-                    Simulation.play(
+                    Simulation.run(
                             new SimulationRequest(
                                     cib,
                                     SimulationRequest.Depth.EXECUTION,

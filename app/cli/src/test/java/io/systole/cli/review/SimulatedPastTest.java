@@ -71,7 +71,7 @@ class SimulatedPastTest {
                     review.happened(InterruptionAssessment.Kind.UNKNOWN),
                     "seed " + seed);
             for (String resource : cluster.resources().single()) {
-                var counted = cluster.running().measured(resource, cluster.now());
+                var counted = cluster.running().counters(resource, cluster.now());
                 var reported =
                         review.interruptions().stream()
                                 .filter(it -> it.resource().equals(resource))
@@ -85,7 +85,7 @@ class SimulatedPastTest {
     }
 
     private static void disturb(SimulatedCluster cluster, Random random) {
-        List<String> machines = cluster.resources().machines();
+        List<String> machines = cluster.resources().vms();
         String machine = machines.get(random.nextInt(machines.size()));
         NodeName host = cluster.hosts().get(random.nextInt(cluster.hosts().size())).name();
         switch (random.nextInt(6)) {
@@ -102,7 +102,8 @@ class SimulatedPastTest {
                 cluster.change(
                         cluster.document(), Drain.begin(cluster.document(), host, cluster.now()));
                 cluster.runTo(cluster.now().plusSeconds(random.nextInt(200)));
-                cluster.change(cluster.document(), Drain.endAlone(cluster.document(), host));
+                cluster.change(
+                        cluster.document(), Drain.endWithoutReturn(cluster.document(), host));
             }
         }
         settle(cluster);

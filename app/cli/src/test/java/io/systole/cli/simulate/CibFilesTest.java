@@ -180,7 +180,7 @@ class CibFilesTest {
     @Test
     void endlessPackingIsRefused() throws IOException {
         byte[] content = bytes(cib(1));
-        for (int i = 0; i <= Limits.PACKING_DEPTH; i++) content = compressed("gz", content);
+        for (int i = 0; i <= Limits.ARCHIVE_DEPTH; i++) content = compressed("gz", content);
         assertRefused(content, "compressed more than");
     }
 

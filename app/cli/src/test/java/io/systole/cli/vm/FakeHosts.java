@@ -55,7 +55,7 @@ public final class FakeHosts implements DomainHosts {
     }
 
     @Override
-    public synchronized List<Reply> ask(NodeName host, List<Call> calls) {
+    public synchronized List<Reply> execute(NodeName host, List<Call> calls) {
         return calls.stream().map(it -> answer(host, it)).toList();
     }
 

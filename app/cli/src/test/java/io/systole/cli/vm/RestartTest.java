@@ -72,7 +72,9 @@ class RestartTest {
     /// As systoled does.
     private static void followUp(VmCluster vms) {
         var cluster = vms.cluster;
-        for (int step = 0; step < 3 && PendingChanges.isAwaited(cluster.document()); step++) {
+        for (int step = 0;
+                step < 3 && PendingChanges.hasUnfinishedRequests(cluster.document());
+                step++) {
             PendingChanges.due(ClusterView.of(cluster.document(), cluster.now(), Policy.CONTINUITY))
                     .ifPresent(it -> cluster.change(cluster.document(), it));
             vms.pass();

@@ -176,7 +176,7 @@ final class VmCluster {
     }
 
     long stops(String vm) {
-        return cluster.running().measured(vm, cluster.now()).stops();
+        return cluster.running().counters(vm, cluster.now()).stops();
     }
 
     private synchronized void countChange() {

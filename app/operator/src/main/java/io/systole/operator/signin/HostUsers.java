@@ -60,7 +60,7 @@ public final class HostUsers implements Authenticator {
 
     /// A process keeps the groups that it was started with, so they are looked up again.
     @Override
-    public Optional<UserRole> ofThisHost(String user) {
+    public Optional<UserRole> roleOf(String user) {
         try {
             return rights(user);
         } catch (IOException unknown) {

@@ -26,7 +26,7 @@ public record BundleReplicas(int promotedMax, int wanted, int count, List<String
                 container.containsKey("replicas") || promotedMax == 0
                         ? LenientParser.atLeast(container.getOrDefault("replicas", "1"), 1)
                         : promotedMax;
-        int count = Math.min(wanted, BundleDefinition.MOST_REPLICAS);
+        int count = Math.min(wanted, BundleDefinition.MAX_REPLICAS);
         var first = Optional.ofNullable(network.get("ip-range-start"));
         return new BundleReplicas(promotedMax, wanted, count, addresses(first, count));
     }

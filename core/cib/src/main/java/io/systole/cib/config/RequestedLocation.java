@@ -1,7 +1,7 @@
 package io.systole.cib.config;
 
 import io.systole.cib.rule.Condition;
-import io.systole.cib.rule.DateText;
+import io.systole.cib.rule.RuleDateParser;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public record RequestedLocation(String id, Kind kind, NodeName node, Optional<In
                 if (part instanceof Condition.Date date)
                     until =
                             Optional.ofNullable(date.attributes().get("end"))
-                                    .flatMap(end -> DateText.parse(end, Instant.EPOCH));
+                                    .flatMap(end -> RuleDateParser.parse(end, Instant.EPOCH));
             }
         }
         return node.isEmpty()

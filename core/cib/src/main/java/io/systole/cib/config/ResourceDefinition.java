@@ -77,7 +77,7 @@ public sealed interface ResourceDefinition extends Attributed {
             implements ResourceDefinition {
         /// Limits `clone-max`, because every copy takes memory and time in each decision. A typing error could
         /// otherwise create two billion copies.
-        public static final int MOST_COPIES = 2_000;
+        public static final int MAX_INSTANCES = 2_000;
     }
 
     /// @param engine    one of [#ENGINES]
@@ -99,7 +99,7 @@ public sealed interface ResourceDefinition extends Attributed {
             implements ResourceDefinition {
         /// Limits `replicas`, as {@link CloneDefinition#MOST_COPIES} limits copies. Lower, because every
         /// replica may also be a node.
-        public static final int MOST_REPLICAS = 100;
+        public static final int MAX_REPLICAS = 100;
 
         public static final List<String> ENGINES = List.of("docker", "podman", "rkt");
     }

@@ -82,14 +82,14 @@ public final class ResourceTree {
 
     /// Returns the id by which the resource is moved: that of its group, or else its own. Empty for clones and fence devices,
     /// which Systole's commands don't move.
-    public Optional<String> movable(String name) {
+    public Optional<String> movableId(String name) {
         return top(name)
                 .map(ResourceDefinition::id)
                 .filter(it -> !isCloned(it) && !isFenceDevice(it));
     }
 
     /// Returns the ids of the primitives that are neither cloned nor fence devices.
-    public Set<String> single() {
+    public Set<String> unclonedPrimitives() {
         return primitives(it -> !isCloned(it) && !isFenceDevice(it));
     }
 

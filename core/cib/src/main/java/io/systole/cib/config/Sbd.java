@@ -42,6 +42,6 @@ public enum Sbd {
     private static Stream<Element> section(Element cib, String name) {
         return cib.children("configuration")
                 .flatMap(it -> it.children(name))
-                .flatMap(Element::everything);
+                .flatMap(Element::selfAndDescendants);
     }
 }

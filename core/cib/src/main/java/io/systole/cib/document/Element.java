@@ -109,10 +109,11 @@ public final class Element implements Attributed {
     }
 
     /// Returns this element and all elements below it, in document order.
-    public Stream<Element> everything() {
+    public Stream<Element> selfAndDescendants() {
         return children.isEmpty()
                 ? Stream.of(this)
-                : Stream.concat(Stream.of(this), children.stream().flatMap(Element::everything));
+                : Stream.concat(
+                        Stream.of(this), children.stream().flatMap(Element::selfAndDescendants));
     }
 
     /// Passes this element and all elements below it to the visitor, in document order. Like {@link

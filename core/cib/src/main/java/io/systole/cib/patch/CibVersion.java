@@ -29,7 +29,7 @@ public record CibVersion(long adminEpoch, long epoch, long updates)
     }
 
     /// Returns the CIB with its version replaced by this one.
-    public Element in(Element document) {
+    public Element applyTo(Element document) {
         return document.with("admin_epoch", Long.toString(adminEpoch))
                 .with("epoch", Long.toString(epoch))
                 .with("num_updates", Long.toString(updates));

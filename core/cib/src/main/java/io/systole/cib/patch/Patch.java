@@ -54,7 +54,7 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
         } catch (PatchMismatchException mismatch) {
             return new Result.Mismatch(mismatch.reason());
         }
-        return new Result.Patched(target.in(root.freeze()));
+        return new Result.Patched(target.applyTo(root.freeze()));
     }
 
     private static void apply(Element change, PatchedElement root, List<Insertion> insertions)

@@ -93,7 +93,7 @@ final class DateExpression {
 
     private static Optional<Instant> instant(Condition.Date date, String attribute, Instant now) {
         String text = date.attributes().get(attribute);
-        return text == null ? Optional.empty() : DateText.parse(text, now);
+        return text == null ? Optional.empty() : RuleDateParser.parse(text, now);
     }
 
     /// Adds a duration, its largest unit first. A sum of 24:00:00 is carried to the next day.

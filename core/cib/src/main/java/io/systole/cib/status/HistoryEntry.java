@@ -210,8 +210,8 @@ public final class HistoryEntry implements Attributed {
         for (MigrationReport it : reports)
             if (it.key().equals(key))
                 return switch (it) {
-                    case MigrationReport.Aborted(_, var reason) -> failedFor(reason, it);
-                    case MigrationReport.Failed(_, var error) -> failedFor(error, it);
+                    case MigrationReport.Aborted(_, var reason) -> withFailureReason(reason, it);
+                    case MigrationReport.Failed(_, var error) -> withFailureReason(error, it);
                     case MigrationReport.Paused _ -> new HistoryEntry(attributes, Optional.of(it));
                 };
         return this;
@@ -219,7 +219,7 @@ public final class HistoryEntry implements Attributed {
 
     /// Applies the report only if the operation has failed without a timeout: an abort is reported beforehand, and may come too
     /// late or have no effect.
-    private HistoryEntry failedFor(String reason, MigrationReport it) {
+    private HistoryEntry withFailureReason(String reason, MigrationReport it) {
         if (!hasFailed() || status == ExecutionStatus.TIMED_OUT.code()) return this;
         var changed = new LinkedHashMap<>(attributes);
         changed.put("exit-reason", reason);

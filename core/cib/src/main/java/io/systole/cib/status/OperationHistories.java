@@ -22,7 +22,7 @@ public final class OperationHistories {
     private final Map<String, Map<String, List<HistoryEntry>>> entries = new HashMap<>();
 
     private final Map<String, List<RecordedMigration>> migrations = new LinkedHashMap<>();
-    private final Set<String> troubled = new HashSet<>();
+    private final Set<String> withUnexpectedResult = new HashSet<>();
 
     public OperationHistories(Status status) {
         for (NodeState state : status.nodes()) {
@@ -55,7 +55,7 @@ public final class OperationHistories {
                 state.name()
                         .flatMap(host -> RecordedMigration.of(history.id(), host, entry))
                         .ifPresent(recorded::add);
-            } else if (!isAsExpected(entry)) troubled.add(history.id());
+            } else if (!isAsExpected(entry)) withUnexpectedResult.add(history.id());
         }
     }
 
@@ -68,7 +68,7 @@ public final class OperationHistories {
 
     /// Whether neither a migration nor a failure is recorded. That holds for most resources, and saves a scan of all nodes.
     public boolean isUneventful(String resource) {
-        return !migrations.containsKey(resource) && !troubled.contains(resource);
+        return !migrations.containsKey(resource) && !withUnexpectedResult.contains(resource);
     }
 
     /// Returns the live migrations of all resources.

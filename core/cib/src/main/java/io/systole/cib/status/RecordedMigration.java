@@ -90,7 +90,7 @@ public record RecordedMigration(
         return (namesBothNodes() || !isDeparture()) && target().equalsIgnoreCase(node);
     }
 
-    public boolean isEnd(String node) {
+    public boolean involves(String node) {
         return leaves(node) || goesTo(node);
     }
 

@@ -18,25 +18,26 @@ public final class CibValidator {
     private CibValidator() {}
 
     /// Validates the text of a CIB, including whether it is well-formed XML.
-    public static List<Problem> check(CharSequence text, String fileName) {
+    public static List<Problem> validate(CharSequence text, String fileName) {
         return switch (XmlTreeReader.parse(new StringReader(text.toString()), fileName)) {
             case XmlTreeReader.Parsed.Broken(var problem) -> List.of(problem);
-            case XmlTreeReader.Parsed.Tree(var root) -> check(root, fileName);
+            case XmlTreeReader.Parsed.Tree(var root) -> validate(root, fileName);
         };
     }
 
-    public static List<Problem> check(Cib cib, String fileName) {
-        return check(cib.root(), cib.pacemaker(), fileName);
+    public static List<Problem> validate(Cib cib, String fileName) {
+        return validate(cib.root(), cib.pacemaker(), fileName);
     }
 
-    public static List<Problem> check(Element root, String fileName) {
-        return check(root, CibReader.pacemakerOf(root), fileName);
+    public static List<Problem> validate(Element root, String fileName) {
+        return validate(root, CibReader.pacemakerOf(root), fileName);
     }
 
-    private static List<Problem> check(Element root, PacemakerVersion pacemaker, String fileName) {
+    private static List<Problem> validate(
+            Element root, PacemakerVersion pacemaker, String fileName) {
         var problems = new ArrayList<>(CibReader.refusals(root, fileName));
         if (!root.is("cib")) return List.copyOf(problems);
-        CibReader.novelty(root, fileName).ifPresent(problems::add);
+        CibReader.newerVersionWarning(root, fileName).ifPresent(problems::add);
         var collector = new ProblemCollector(fileName);
         var names = DefinedNames.in(root);
         SectionValidator.check(root, collector);

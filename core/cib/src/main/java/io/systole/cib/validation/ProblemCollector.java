@@ -64,7 +64,7 @@ final class ProblemCollector {
     private void add(
             Severity severity, Element at, String what, String consequence, String advice) {
         int count = severity == Severity.ERROR ? ++errors : ++warnings;
-        if (count > Limits.PROBLEMS) return;
+        if (count > Limits.MAX_PROBLEMS) return;
         problems.add(new Problem(file, at.line(), severity, what, consequence, advice));
     }
 

@@ -209,7 +209,7 @@ final class ResourceValidator {
         for (String engine : BundleDefinition.ENGINES) {
             element.child(engine)
                     .flatMap(it -> Setting.of(it, ElementLabel.of(element), "replicas"))
-                    .ifPresent(it -> copies(it, BundleDefinition.MOST_REPLICAS));
+                    .ifPresent(it -> copies(it, BundleDefinition.MAX_REPLICAS));
         }
         if (BundleDefinition.ENGINES.stream().allMatch(engine -> element.child(engine).isEmpty()))
             problems.ignored(
@@ -280,7 +280,7 @@ final class ResourceValidator {
                             setting.called(name + " policy"),
                             AllowedValues.of("live", "relocate"),
                             IGNORED);
-            case "clone-max" -> copies(setting, CloneDefinition.MOST_COPIES);
+            case "clone-max" -> copies(setting, CloneDefinition.MAX_INSTANCES);
             case "monitor-retries" -> {
                 if (!value.strip().matches("[0-9]"))
                     problems.warning(

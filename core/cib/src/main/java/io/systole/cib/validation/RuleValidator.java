@@ -2,8 +2,8 @@ package io.systole.cib.validation;
 
 import io.systole.cib.Problem.Severity;
 import io.systole.cib.document.Element;
-import io.systole.cib.rule.DateText;
 import io.systole.cib.rule.NumberRange;
+import io.systole.cib.rule.RuleDateParser;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import java.time.Instant;
@@ -144,7 +144,7 @@ record RuleValidator(ProblemCollector problems) {
     private boolean instant(Element element, String attribute) {
         var text = element.attribute(attribute);
         if (text.isEmpty()) return false;
-        if (DateText.parse(text.get(), Instant.EPOCH).isEmpty())
+        if (RuleDateParser.parse(text.get(), Instant.EPOCH).isEmpty())
             never(
                     element,
                     "the %s is not a date: '%s'".formatted(attribute, text.get()),

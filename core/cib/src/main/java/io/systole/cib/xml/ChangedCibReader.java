@@ -22,7 +22,7 @@ final class ChangedCibReader {
                         root,
                         it -> it.is("configuration"),
                         it -> it.withChildren(it.children("nodes").toList()));
-        Cib changed = CibReader.understand(rest, original.pacemaker());
+        Cib changed = CibReader.fromTree(rest, original.pacemaker());
         if (changed.hasReferences()) return Optional.empty();
         Configuration known = original.configuration();
         return Optional.of(

@@ -32,38 +32,38 @@ public final class CibReader {
 
     /// Converts a tree to a [Cib] without checking its schema, for example after an edit. It is read for the Pacemaker version
     /// that it names.
-    public static Cib understand(Element root) {
-        return understand(root, pacemakerOf(root));
+    public static Cib fromTree(Element root) {
+        return fromTree(root, pacemakerOf(root));
     }
 
     /// Converts a tree to a [Cib] for the given Pacemaker version, such as the installed one.
-    public static Cib understand(Element root, PacemakerVersion pacemaker) {
-        return understandWithoutComments(TreeEdit.withoutComments(root), pacemaker);
+    public static Cib fromTree(Element root, PacemakerVersion pacemaker) {
+        return fromTreeWithoutComments(TreeEdit.withoutComments(root), pacemaker);
     }
 
     /// Reads a changed copy of a CIB, for the same Pacemaker version. Unchanged parts may be shared with the original.
-    public static Cib understand(Element changed, Cib original) {
+    public static Cib fromTree(Element changed, Cib original) {
         return ChangedCibReader.read(changed, original)
-                .orElseGet(() -> understand(changed, original.pacemaker()));
+                .orElseGet(() -> fromTree(changed, original.pacemaker()));
     }
 
     /// Returns the Pacemaker version that `dc-version` names, or else the newest.
     public static PacemakerVersion pacemakerOf(Element root) {
         return root.child("configuration").flatMap(it -> it.child("crm_config")).stream()
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .filter(pair -> pair.attribute("name", "").equals("dc-version"))
                 .findFirst()
                 .flatMap(pair -> PacemakerVersion.parse(pair.attribute("value", "")))
                 .orElse(PacemakerVersion.NEWEST);
     }
 
-    private static Cib understandWithoutComments(Element root, PacemakerVersion pacemaker) {
+    private static Cib fromTreeWithoutComments(Element root, PacemakerVersion pacemaker) {
         Element upgraded = SchemaUpgrade.upgrade(root, pacemaker);
         var references = new ReferenceResolver(upgraded, root);
         var sections = SectionFinder.of(upgraded);
         var configuration = new ConfigurationReader(upgraded, sections, references).read();
         var status = new StatusReader(sections, references).read();
-        return new Cib(root, configuration, status, pacemaker, references.wasAsked());
+        return new Cib(root, configuration, status, pacemaker, references.wasUsed());
     }
 
     /// Returns the problems that make {@link #read} refuse a tree; empty if it accepts it.
@@ -73,8 +73,8 @@ public final class CibReader {
     }
 
     /// Returns a warning if the CIB comes from a Pacemaker that is newer than Systole.
-    public static Optional<Problem> novelty(Element root, String fileName) {
-        return Schema.novelty(root, fileName);
+    public static Optional<Problem> newerVersionWarning(Element root, String fileName) {
+        return Schema.newerVersionWarning(root, fileName);
     }
 
     private static ReadResult result(XmlTreeReader.Parsed parsed, String fileName) {
@@ -84,7 +84,7 @@ public final class CibReader {
             case XmlTreeReader.Parsed.Tree(var root) -> {
                 var problems = refusals(root, fileName);
                 yield problems.isEmpty()
-                        ? new ReadResult.Read(understandWithoutComments(root, pacemakerOf(root)))
+                        ? new ReadResult.Read(fromTreeWithoutComments(root, pacemakerOf(root)))
                         : new ReadResult.Refused(problems);
             }
         };

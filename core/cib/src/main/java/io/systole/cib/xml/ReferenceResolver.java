@@ -56,7 +56,7 @@ public final class ReferenceResolver {
         return places.size() == 1 ? Optional.of(places.getFirst()) : Optional.empty();
     }
 
-    boolean wasAsked() {
+    boolean wasUsed() {
         return index != null;
     }
 

@@ -86,7 +86,7 @@ final class Schema {
         return problems;
     }
 
-    static Optional<Problem> novelty(Element root, String file) {
+    static Optional<Problem> newerVersionWarning(Element root, String file) {
         return root.attribute("crm_feature_set")
                 .filter(features -> Version.parse(features).above(Version.parse(NEWEST_FEATURES)))
                 .map(features ->
@@ -110,7 +110,7 @@ final class Schema {
         return root.child("configuration").stream()
                 .flatMap(it -> TreeEdit.withoutComments(it).children().stream())
                 .filter(section -> section.is("resources") || section.is("constraints"))
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .filter(element -> !KNOWN_ELEMENTS.contains(element.name()))
                 .findFirst();
     }

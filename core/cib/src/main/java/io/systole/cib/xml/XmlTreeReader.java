@@ -49,7 +49,7 @@ public final class XmlTreeReader {
     private XmlTreeReader() {}
 
     public static Parsed parse(InputStream in, String fileName) {
-        return parse(in, fileName, Limits.WIDEST);
+        return parse(in, fileName, Limits.MAXIMUM);
     }
 
     public static Parsed parse(InputStream in, String fileName, Limits limits) {
@@ -62,11 +62,11 @@ public final class XmlTreeReader {
 
     /// Keeps the comments between elements, which Pacemaker counts as children in its patches.
     public static Parsed parseWithComments(Reader in, String fileName) {
-        return new Parser(fileName, true, Limits.WIDEST).parse(new Source.Text(in));
+        return new Parser(fileName, true, Limits.MAXIMUM).parse(new Source.Text(in));
     }
 
     public static Parsed parse(Reader in, String fileName) {
-        return parse(in, fileName, Limits.WIDEST);
+        return parse(in, fileName, Limits.MAXIMUM);
     }
 
     public static Parsed parse(Reader in, String fileName, Limits limits) {
@@ -75,7 +75,7 @@ public final class XmlTreeReader {
 
     /// Reads only the root element with its attributes. What follows its start tag is not read, and may be anything.
     public static Optional<Element> head(InputStream in) {
-        var parser = new Parser("", false, Limits.WIDEST);
+        var parser = new Parser("", false, Limits.MAXIMUM);
         try {
             var events = Parser.open(Encoding.source(in));
             while (parser.open.isEmpty()) parser.handle(events, events.next());

@@ -10,11 +10,12 @@ class DateTextTest {
     private static final Instant NOW = Instant.parse("2025-06-15T13:14:15Z");
 
     private static void reads(String text, String instant) {
-        assertEquals(Optional.of(Instant.parse(instant)), DateText.parse(text, NOW), text);
+        assertEquals(Optional.of(Instant.parse(instant)), RuleDateParser.parse(text, NOW), text);
     }
 
     private static void refuses(String... texts) {
-        for (String text : texts) assertEquals(Optional.empty(), DateText.parse(text, NOW), text);
+        for (String text : texts)
+            assertEquals(Optional.empty(), RuleDateParser.parse(text, NOW), text);
     }
 
     @Test

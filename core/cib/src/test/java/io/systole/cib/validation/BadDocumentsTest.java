@@ -37,7 +37,7 @@ class BadDocumentsTest {
         }
 
         String actual() {
-            return CibValidator.check(document, "cib.xml").stream()
+            return CibValidator.validate(document, "cib.xml").stream()
                     .map(problem ->
                             problem.isError()
                                     ? problem.toString()
@@ -69,7 +69,7 @@ class BadDocumentsTest {
     void everyProblemReportsWhatHappensToTheFaultyPart() throws IOException {
         for (Path file : files()) {
             String document = BadDocument.parse(Files.readString(file)).document();
-            for (var problem : CibValidator.check(document, "cib.xml"))
+            for (var problem : CibValidator.validate(document, "cib.xml"))
                 assertFalse(problem.consequence().isBlank(), problem::toString);
         }
     }
@@ -96,7 +96,7 @@ class BadDocumentsTest {
                     new String(
                             sound == null ? new byte[0] : sound.readAllBytes(),
                             StandardCharsets.UTF_8);
-            assertEquals(List.of(), CibValidator.check(text, "sound.xml"));
+            assertEquals(List.of(), CibValidator.validate(text, "sound.xml"));
         }
     }
 
@@ -104,9 +104,9 @@ class BadDocumentsTest {
     void countlessMistakesDoNotFillTheMemory() {
         String text =
                 "<cib validate-with='none'><configuration><resources>%s</resources></configuration></cib>"
-                        .formatted("<primitive/>".repeat(2 * Limits.PROBLEMS));
+                        .formatted("<primitive/>".repeat(2 * Limits.MAX_PROBLEMS));
         assertEquals(
-                Limits.PROBLEMS,
-                CibValidator.check(text, "cib.xml").stream().filter(Problem::isError).count());
+                Limits.MAX_PROBLEMS,
+                CibValidator.validate(text, "cib.xml").stream().filter(Problem::isError).count());
     }
 }

@@ -21,12 +21,12 @@ class ChangedCibReaderTest {
                 </configuration><status/></cib>
                 """
                         .formatted(parameters);
-        return CibReader.understand(
+        return CibReader.fromTree(
                 XmlTreeReader.parse(new StringReader(text), "test").tree().orElseThrow());
     }
 
     private static Cib adding(Element child, String parent, Cib original) {
-        return CibReader.understand(
+        return CibReader.fromTree(
                 TreeEdit.each(
                         original.root(),
                         it -> it.id().equals(parent) || it.is(parent),
@@ -41,7 +41,7 @@ class ChangedCibReaderTest {
         Cib online = adding(Element.of("node_state", "id", "1"), "status", standby);
         assertSame(original.configuration().resources(), online.configuration().resources());
         assertEquals(
-                CibReader.understand(online.root()).configuration().nodes().toString(),
+                CibReader.fromTree(online.root()).configuration().nodes().toString(),
                 online.configuration().nodes().toString());
         assertEquals(1, online.status().nodes().size());
     }

@@ -410,7 +410,7 @@ class CibReaderTest {
                                                                     Element.of(
                                                                             "node", "id", "2",
                                                                             "uname", "two"))));
-            assertEquals(2, CibReader.understand(root).configuration().nodes().size());
+            assertEquals(2, CibReader.fromTree(root).configuration().nodes().size());
             assertEquals(1, cib.configuration().nodes().size());
         }
 

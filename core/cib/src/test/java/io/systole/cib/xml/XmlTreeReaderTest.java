@@ -25,7 +25,7 @@ class XmlTreeReaderTest {
                                 "<?xml version='1.0'?>\n<cib>\n <!-- a\n comment -->\n <a\n  b='1'\n  c='2'>\n  <d/> <e\n/>\n </a>\n</cib>"));
         assertEquals(
                 List.of("cib 2", "a 5", "d 8", "e 8"),
-                tree.root().everything().map(it -> it.name() + " " + it.line()).toList());
+                tree.root().selfAndDescendants().map(it -> it.name() + " " + it.line()).toList());
     }
 
     @Test
@@ -56,7 +56,7 @@ class XmlTreeReaderTest {
         return switch (parsed) {
             case XmlTreeReader.Parsed.Broken(var problem) -> problem.toString();
             case XmlTreeReader.Parsed.Tree(var root) ->
-                    root.everything().map(it -> it + it.text()).toList().toString();
+                    root.selfAndDescendants().map(it -> it + it.text()).toList().toString();
         };
     }
 
@@ -97,7 +97,7 @@ class XmlTreeReaderTest {
         assertEquals(
                 "<cib>\n  <!--first-->\n  <a/>\n  <!-- & -->\n</cib>\n",
                 CibWriter.write(tree.root()));
-        assertEquals(1, CibReader.understand(tree.root()).root().children().size());
+        assertEquals(1, CibReader.fromTree(tree.root()).root().children().size());
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class AutoBalance {
                         .map(LoadReport::host)
                         .toList();
         return measured.containsAll(cluster.clusterNodes())
-                && !PendingChanges.isAwaited(view.document())
+                && !PendingChanges.hasUnfinishedRequests(view.document())
                 && cluster.hosts().stream()
                         .allMatch(it ->
                                 view.host(it) instanceof HostState.Active

@@ -64,7 +64,7 @@ public record BalanceMove(
 
     /// Returns the CIB with the request and its reason, to which an operator may add a remark.
     public Element in(Snapshot cluster, Optional<String> remark) {
-        return request().because(request().in(cluster), reason(remark));
+        return request().withReason(request().in(cluster), reason(remark));
     }
 
     /// Returns whether this reason is that of a move away from the host.

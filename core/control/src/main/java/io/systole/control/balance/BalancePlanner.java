@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// Builds one [BalancePlan]: simulates the moves that [ClusterLoad] ranks best, and keeps those that do no harm.
 final class BalancePlanner {
     /// Limits the simulations per move times the number of resources, because a simulation takes longer in a larger cluster.
-    private static final int TRIAL_BUDGET = 10_000;
+    private static final int SIMULATION_BUDGET = 10_000;
 
     /// The targets tried per VM, so that one VM that can't move does not use up the budget.
     private static final int MOST_TARGETS = 3;
@@ -85,12 +85,12 @@ final class BalancePlanner {
         if (quick.isEmpty()) planner = new BalancePlanner(view, isAutomatic, moved);
         List<BalanceMove> moves = quick.isPresent() ? quick.get() : planner.oneByOne(mostMoves);
         var notes = new ArrayList<>(planner.notes(moves.isEmpty()));
-        MissedPrecheck.warnings(missedChecks(view.snapshot(), moves))
+        MissedPrecheck.warnings(missedPrechecks(view.snapshot(), moves))
                 .forEach(it -> notes.add(it.sentence()));
         return new BalancePlan(moves, notes, loads, planner.loads.loads());
     }
 
-    private static List<MissedPrecheck> missedChecks(Snapshot cluster, List<BalanceMove> moves) {
+    private static List<MissedPrecheck> missedPrechecks(Snapshot cluster, List<BalanceMove> moves) {
         var missed = new ArrayList<MissedPrecheck>();
         for (MissedPrecheck check : cluster.reports().prechecks().missed())
             for (BalanceMove move : moves)
@@ -130,7 +130,7 @@ final class BalancePlanner {
 
     /// Returns the id that a `migrate` request must name: that of the primitive's group, or its own.
     private String movable(String primitive) {
-        return resources.movable(primitive).orElse(primitive);
+        return resources.movableId(primitive).orElse(primitive);
     }
 
     /// Returns whether moving the primitive could move other resources.
@@ -160,9 +160,9 @@ final class BalancePlanner {
         }
         if (moves.isEmpty() || targets.keySet().stream().anyMatch(this::isTied))
             return Optional.empty();
-        MoveSimulation simulation = trial(targets);
+        MoveSimulation simulation = simulate(targets);
         if (!simulation.impact().outages().isEmpty()
-                || simulation.failsCheck()
+                || simulation.failsPrecheck()
                 || simulation.impact().live().size() != moves.size()
                 || !moves.stream()
                         .allMatch(it -> simulation.migrates(it.resource(), it.to().host())))
@@ -184,7 +184,7 @@ final class BalancePlanner {
     }
 
     private Optional<BalanceMove> next() {
-        int maxSimulations = Math.clamp(TRIAL_BUDGET / (states.size() + 1), 10, 100);
+        int maxSimulations = Math.clamp(SIMULATION_BUDGET / (states.size() + 1), 10, 100);
         for (int i = 0; i < maxSimulations; i++) {
             Optional<ClusterLoad.Move> best = candidates().findFirst();
             if (best.isEmpty()) return Optional.empty();
@@ -201,17 +201,17 @@ final class BalancePlanner {
                 .candidates(
                         limits,
                         vm ->
-                                resources.movable(vm.resource()).isPresent()
+                                resources.movableId(vm.resource()).isPresent()
                                         && !moved.contains(vm.resource())
                                         && (!isAutomatic || loads.isFull(vm.host(), limits)))
                 .stream()
                 .sorted(
                         Comparator.comparing(
                                 it -> states.size() > LARGE && isTied(it.vm().resource())))
-                .filter(this::isWorthATrial);
+                .filter(this::isWorthSimulating);
     }
 
-    private boolean isWorthATrial(ClusterLoad.Move move) {
+    private boolean isWorthSimulating(ClusterLoad.Move move) {
         Set<NodeName> tried = rejected.getOrDefault(move.vm().resource(), Set.of());
         if (tried.contains(move.target()) || tried.size() >= MOST_TARGETS) return false;
         Optional<BalanceObstacle> evident = evidentObstacle(move);
@@ -219,7 +219,7 @@ final class BalancePlanner {
         return evident.isEmpty();
     }
 
-    private MoveSimulation trial(Map<String, NodeName> targets) {
+    private MoveSimulation simulate(Map<String, NodeName> targets) {
         if (cluster == view.snapshot()) cluster = cluster.with(CibPruner.of(cluster.cib()).root());
         return MoveSimulation.of(cluster, targets);
     }
@@ -259,12 +259,12 @@ final class BalancePlanner {
     private Optional<BalanceMove> attempt(ClusterLoad.Move move) {
         String vm = move.vm().resource();
         String movable = movable(vm);
-        MoveSimulation simulation = trial(Map.of(movable, move.target()));
+        MoveSimulation simulation = simulate(Map.of(movable, move.target()));
         if (!simulation.impact().outages().isEmpty())
             return reject(move, BalanceObstacle.INTERRUPTS);
         if (!simulation.migrates(vm, move.target()))
             return reject(move, BalanceObstacle.NOT_ALLOWED);
-        if (simulation.failsCheck()) return reject(move, BalanceObstacle.FAILS_CHECK);
+        if (simulation.failsPrecheck()) return reject(move, BalanceObstacle.FAILS_CHECK);
         List<ResourceImpact.Live> live = simulation.impact().live();
         List<ClusterLoad.Move> all =
                 live.stream()

@@ -29,7 +29,7 @@ record MoveSimulation(
                 .anyMatch(it -> it.resource().equals(vm) && it.to().equals(target));
     }
 
-    boolean failsCheck() {
+    boolean failsPrecheck() {
         return requested.reports().prechecks().problems().stream()
                 .anyMatch(it -> it.blocks() && migrates(it.resource(), it.host()));
     }

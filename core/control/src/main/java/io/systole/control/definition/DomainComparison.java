@@ -195,7 +195,7 @@ public final class DomainComparison {
             case "filesystem" -> values(device.children("target"), "dir");
             case "hostdev" -> {
                 List<Element> source =
-                        device.children("source").flatMap(Element::everything).toList();
+                        device.children("source").flatMap(Element::selfAndDescendants).toList();
                 // libvirt adds the address of a USB device that is named by its product.
                 String product = values(source.stream(), "id", "uuid");
                 yield product.isEmpty()

@@ -130,7 +130,7 @@ public final class DomainEditor {
         if (device.children("alias").noneMatch(it -> it.attribute("name", "").startsWith("ua-")))
             chosen.add("alias");
         if (xml.root()
-                .everything()
+                .selfAndDescendants()
                 .noneMatch(it -> it.is("controller") && it.attribute("type", "").equals("pci")))
             chosen.add("address");
         if (!device.is("interface")) return withoutIndexes(withoutChildren(device, chosen));

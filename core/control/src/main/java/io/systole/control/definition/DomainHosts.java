@@ -73,5 +73,5 @@ public interface DomainHosts {
     boolean isAllowed();
 
     /// Makes the calls in their order, over one connection, and returns a reply for each.
-    List<Reply> ask(NodeName host, List<Call> calls);
+    List<Reply> execute(NodeName host, List<Call> calls);
 }

@@ -92,7 +92,8 @@ final class DomainUses {
                     obstacle(Kind.SETTING, "memory that it shares with its host (<shmem>)");
             }
             case "video" -> {
-                if (device.everything().anyMatch(it -> it.attribute("accel3d", "").equals("yes")))
+                if (device.selfAndDescendants()
+                        .anyMatch(it -> it.attribute("accel3d", "").equals("yes")))
                     obstacle(Kind.SETTING, "3D acceleration");
             }
             case "graphics" -> {
@@ -112,7 +113,7 @@ final class DomainUses {
 
     /// Records an element as unchecked if it contains a path.
     private void unknown(Element element) {
-        element.everything()
+        element.selfAndDescendants()
                 .filter(it -> !it.name().matches("target|alias"))
                 .flatMap(it ->
                         Stream.concat(

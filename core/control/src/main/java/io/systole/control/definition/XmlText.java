@@ -39,9 +39,9 @@ final class XmlText {
         return root;
     }
 
-    /// Locates an element in the text. The start tags are in the order of [Element#everything].
+    /// Locates an element in the text. The start tags are in the order of [Element#selfAndDescendants].
     private Span span(Element element) {
-        int index = root.everything().toList().indexOf(element);
+        int index = root.selfAndDescendants().toList().indexOf(element);
         Matcher tag = MARKUP.matcher(text);
         while (tag.find()) if ("".equals(tag.group(1)) && index-- == 0) break;
         int start = tag.start();

@@ -28,7 +28,7 @@ final class AgentDiagnostic {
         Observation observed = cluster.snapshot().observe();
         var misplaced = new ArrayList<String>();
         var withShortStop = new ArrayList<String>();
-        for (PlacedResource vm : cluster.status().machines()) {
+        for (PlacedResource vm : cluster.status().vms()) {
             String agent = observed.agent(vm.id()).map(AgentName::type).orElse("");
             if (!agent.equals("VirtualDomain") && !agent.equals("Xen")) continue;
             Map<String, String> parameters =
@@ -62,7 +62,7 @@ final class AgentDiagnostic {
         String first = vms.getFirst();
         String id =
                 ResourceSettings.find(cluster.document(), first).stream()
-                        .flatMap(Element::everything)
+                        .flatMap(Element::selfAndDescendants)
                         .filter(it -> it.is("op") && it.attribute("name", "").equals("stop"))
                         .map(Element::id)
                         .findFirst()

@@ -21,7 +21,7 @@ final class CibDiagnostic {
                                     : Finding.Severity.WARNING,
                             notice.what(),
                             notice.advice()));
-        for (Problem problem : CibValidator.check(cluster.document(), "the configuration"))
+        for (Problem problem : CibValidator.validate(cluster.document(), "the configuration"))
             found.accept(
                     new Finding(
                             problem.isError() ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
@@ -32,7 +32,7 @@ final class CibDiagnostic {
     private static String lead(Problem problem, Element document) {
         if (CibReader.refusals(document, problem.file()).contains(problem))
             return "Systole's answers may be wrong";
-        return CibReader.novelty(document, problem.file()).equals(Optional.of(problem))
+        return CibReader.newerVersionWarning(document, problem.file()).equals(Optional.of(problem))
                 ? "Pacemaker is newer than Systole"
                 : "The configuration has an error";
     }

@@ -16,11 +16,11 @@ import java.util.function.Consumer;
 public final class ClusterDiagnosis {
     /// A diagnostic: looks for one kind of risk, and passes its findings to `found`.
     @FunctionalInterface
-    private interface Check {
+    private interface Diagnostic {
         void examine(DiagnosisContext cluster, Consumer<Finding> found);
     }
 
-    private static final List<Check> CHECKS =
+    private static final List<Diagnostic> DIAGNOSTICS =
             List.of(
                     DomainDiagnostic::examine,
                     HostLossDiagnostic::examine,
@@ -31,7 +31,7 @@ public final class ClusterDiagnosis {
                     AgentDiagnostic::examine,
                     FalseAlarmDiagnostic::examine,
                     PrecheckDiagnostic::examine,
-                    RoomCheck::examine,
+                    CapacityDiagnostic::examine,
                     LoadDiagnostic::examine,
                     InstallationDiagnostic::examine,
                     ConstraintDiagnostic::examine,
@@ -39,7 +39,7 @@ public final class ClusterDiagnosis {
                     CibDiagnostic::examine);
 
     /// The largest product of hosts and VMs for which each host's drain and loss are simulated. That takes some seconds.
-    private static final int MOST_TRIED = 2000;
+    private static final int MAX_AUDIT_SIZE = 2000;
 
     private ClusterDiagnosis() {}
 
@@ -58,15 +58,15 @@ public final class ClusterDiagnosis {
     /// Simulates the drain and the loss of each host. Returns nothing if that would take too long.
     public static Optional<Audit> audit(
             Snapshot snapshot, ClusterStatus status, Audit.Workers workers) {
-        return status.hosts().size() * status.machines().size() <= MOST_TRIED
+        return status.hosts().size() * status.vms().size() <= MAX_AUDIT_SIZE
                 ? Optional.of(Audit.of(snapshot.cib(), snapshot.policy(), snapshot.now(), workers))
                 : Optional.empty();
     }
 
     /// Returns all findings, the worst first.
     public static List<Finding> of(DiagnosisContext cluster) {
-        var findings = new ArrayList<>(cluster.dangers().all());
-        for (Check diagnostic : CHECKS) diagnostic.examine(cluster, findings::add);
+        var findings = new ArrayList<>(cluster.stateDiagnostic().all());
+        for (Diagnostic diagnostic : DIAGNOSTICS) diagnostic.examine(cluster, findings::add);
         findings.sort(Comparator.comparing(Finding::severity));
         return List.copyOf(findings);
     }

@@ -18,8 +18,8 @@ import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
-import io.systole.simulator.remedy.Remedies;
 import io.systole.simulator.remedy.Remedy;
+import io.systole.simulator.remedy.RemedyFactory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -140,14 +140,14 @@ public final class ClusterStateDiagnostic {
         Optional<UnfinishedExchange> exchange = UnfinishedExchange.in(cluster.document());
         if (exchange.isPresent()) return Stream.of(exchange.get().finding(cluster.document()));
         if (!cluster.observe().isInMaintenanceMode()) return Stream.empty();
-        Function<Remedies, Stream<Remedy>> end = it -> it.withoutOption("maintenance-mode");
+        Function<RemedyFactory, Stream<Remedy>> end = it -> it.withoutOption("maintenance-mode");
         return Stream.of(
                 Finding.danger(
                         "The whole cluster is in maintenance mode.",
                         "Nothing that fails is started again, and drains and host failures can't be checked. When the mode ends, %s."
                                 .formatted(
                                         advisor.preview(end).orElse("everything stays as it is")),
-                        NextStep.checked(() -> advisor.check(end))));
+                        NextStep.checked(() -> advisor.confirm(end))));
     }
 
     private Stream<Finding> noQuorum() {
@@ -200,7 +200,7 @@ public final class ClusterStateDiagnostic {
                             "When a host can't be reached, its VMs are started elsewhere although they may still run. Two copies of a VM destroy its disk. Configure a fence device for each host, and only then enable fencing.",
                             hasDevice && fencing.stream().allMatch(it -> it.trouble().isEmpty())
                                     ? NextStep.checked(() ->
-                                            advisor.check(it ->
+                                            advisor.confirm(it ->
                                                     it.option(
                                                             FenceDevices.enablingOption(
                                                                     cluster.document()),

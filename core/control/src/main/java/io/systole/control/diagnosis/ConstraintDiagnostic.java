@@ -16,7 +16,7 @@ final class ConstraintDiagnostic {
                             "There are expired constraints of pins and moves.",
                             "They have no effect, and clutter the configuration.",
                             cluster.checked(it -> it.clearExpired(expired))));
-        PlacementPin.lasting(cluster.document())
+        PlacementPin.withoutExpiry(cluster.document())
                 .forEach((resource, pin) ->
                         found.accept(
                                 Finding.advice(

@@ -8,8 +8,8 @@ import io.systole.control.status.NextStep;
 import io.systole.control.view.Snapshot;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.remedy.Advisor;
-import io.systole.simulator.remedy.Remedies;
 import io.systole.simulator.remedy.Remedy;
+import io.systole.simulator.remedy.RemedyFactory;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,11 +46,11 @@ public record DiagnosisContext(
     }
 
     /// Returns the change as a next step, if the [Advisor]'s simulation accepts it.
-    NextStep checked(Function<Remedies, Stream<Remedy>> change) {
-        return NextStep.checked(() -> advisor.check(change));
+    NextStep checked(Function<RemedyFactory, Stream<Remedy>> change) {
+        return NextStep.checked(() -> advisor.confirm(change));
     }
 
-    ClusterStateDiagnostic dangers() {
+    ClusterStateDiagnostic stateDiagnostic() {
         return new ClusterStateDiagnostic(snapshot, fencing, advisor);
     }
 

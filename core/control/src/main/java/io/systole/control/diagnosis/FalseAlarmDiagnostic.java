@@ -16,7 +16,7 @@ final class FalseAlarmDiagnostic {
 
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         Instant oldest = cluster.snapshot().now().minus(LATELY);
-        for (UnconfirmedFailureState alarm : cluster.snapshot().observe().alarms())
+        for (UnconfirmedFailureState alarm : cluster.snapshot().observe().unconfirmedFailures())
             if (alarm instanceof UnconfirmedFailureState.Refuted refuted
                     && refuted.before().isAfter(oldest)) found.accept(finding(refuted));
     }

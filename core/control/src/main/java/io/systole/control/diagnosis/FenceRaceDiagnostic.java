@@ -8,8 +8,8 @@ import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.Observation;
 import io.systole.simulator.remedy.Advisor;
-import io.systole.simulator.remedy.Remedies;
 import io.systole.simulator.remedy.Remedy;
+import io.systole.simulator.remedy.RemedyFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,7 +53,7 @@ final class FenceRaceDiagnostic {
                 || hosts.stream().anyMatch(this::hasRandomDelay)
                 || hasPriorityDelay()) return Optional.empty();
         String device = devices(busy).getFirst();
-        Function<Remedies, Stream<Remedy>> change =
+        Function<RemedyFactory, Stream<Remedy>> change =
                 devices(other).contains(device)
                         ? it ->
                                 it.fenceParameter(
@@ -73,7 +73,7 @@ final class FenceRaceDiagnostic {
                                 + (cluster.votes().isEmpty()
                                         ? " With a quorum device, which the CIB does not show, none is needed."
                                         : ""),
-                        NextStep.checked(() -> advisor.check(change))));
+                        NextStep.checked(() -> advisor.confirm(change))));
     }
 
     private List<String> devices(NodeName host) {

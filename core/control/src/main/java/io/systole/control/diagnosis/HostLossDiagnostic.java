@@ -43,7 +43,7 @@ final class HostLossDiagnostic {
                                 protection.command().equals(progress.command())
                                         ? progress
                                         : NextStep.undrain(cluster.snapshot(), drained));
-        var homeless = homeless(cluster);
+        var homeless = stayingDown(cluster);
         var unpromoted =
                 cluster.audit().stream()
                         .flatMap(it -> it.findings().stream())
@@ -59,8 +59,8 @@ final class HostLossDiagnostic {
         if ((isAtRisk || isLastHost)
                 && homeless.isEmpty()
                 && unpromoted.isEmpty()
-                && !DomainRisk.isTheOnlyOne(cluster.status())
-                && cluster.dangers().present().isEmpty())
+                && !DomainRisk.isOnlyRisk(cluster.status())
+                && cluster.stateDiagnostic().present().isEmpty())
             found.accept(
                     new Finding(
                             isAtRisk ? Severity.DANGER : Severity.WARNING,
@@ -81,7 +81,7 @@ final class HostLossDiagnostic {
     }
 
     /// Maps each list of resources that would stay down to the hosts whose loss causes that.
-    private static Map<List<String>, List<NodeName>> homeless(DiagnosisContext cluster) {
+    private static Map<List<String>, List<NodeName>> stayingDown(DiagnosisContext cluster) {
         var homeless = new LinkedHashMap<List<String>, List<NodeName>>();
         for (Audit audit : cluster.audit().stream().toList())
             for (EventImpact impact : audit.trials(HostScenario.LOST, cluster.status().policy())) {

@@ -76,7 +76,7 @@ final class InstallationDiagnostic {
                 cluster.document().child("status").stream()
                         .flatMap(status -> status.children("node_state"))
                         .flatMap(host -> host.children("transient_attributes"))
-                        .flatMap(Element::everything)
+                        .flatMap(Element::selfAndDescendants)
                         .filter(pair -> pair.attribute("name", "").equals("#feature-set"))
                         .flatMap(pair -> pair.attribute("value").stream())
                         .distinct()

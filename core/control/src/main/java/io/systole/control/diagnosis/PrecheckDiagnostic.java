@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /// Reports the problems that migration prechecks have found, and the prechecks that have not run, for `systole doctor`.
 final class PrecheckDiagnostic {
     /// Each examined problem costs a run of the scheduler.
-    private static final int MAX_TRIALS = 50;
+    private static final int MAX_SIMULATIONS = 50;
 
     private PrecheckDiagnostic() {}
 
@@ -21,17 +21,17 @@ final class PrecheckDiagnostic {
         Snapshot now = cluster.snapshot();
         List<MigrationProblem> problems = now.reports().prechecks().problems();
         problems.stream()
-                .limit(MAX_TRIALS)
+                .limit(MAX_SIMULATIONS)
                 .filter(it -> mayGoThere(now, it))
                 .forEach(it ->
                         found.accept(
                                 new Finding(Finding.Severity.WARNING, it.sentence(), it.advice())));
-        if (problems.size() > MAX_TRIALS)
+        if (problems.size() > MAX_SIMULATIONS)
             found.accept(
                     new Finding(
                             Finding.Severity.ADVICE,
                             "%d more findings against migrations were not examined."
-                                    .formatted(problems.size() - MAX_TRIALS),
+                                    .formatted(problems.size() - MAX_SIMULATIONS),
                             "`systole drain HOST --plan` shows those that matter for a host."));
         if (PrecheckPolicy.vms(now.cib()).isEmpty()) return;
         // Storage that follows its VM is no fault, and a silent host has a finding of its own.

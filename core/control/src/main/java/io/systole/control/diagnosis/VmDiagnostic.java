@@ -23,8 +23,8 @@ import io.systole.model.Task;
 import io.systole.scheduler.migrationhistory.ServiceHealth;
 import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Goal;
-import io.systole.simulator.remedy.Remedies;
 import io.systole.simulator.remedy.Remedy;
+import io.systole.simulator.remedy.RemedyFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,15 +40,15 @@ import java.util.stream.Stream;
 final class VmDiagnostic {
 
     /// Pacemaker's default timeout of an operation.
-    private static final Duration USUAL_LIMIT = Duration.ofSeconds(20);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
     /// The most VMs for which a fix is simulated. Each takes several runs of the scheduler.
-    private static final int MOST_TRIED = 5;
+    private static final int MAX_SIMULATED_VMS = 5;
 
     private final DiagnosisContext cluster;
     private final PacemakerVersion pacemaker;
     private final List<NameValueBlock> defaults;
-    private final List<PrimitiveDefinition> machines = new ArrayList<>();
+    private final List<PrimitiveDefinition> vms = new ArrayList<>();
 
     private VmDiagnostic(DiagnosisContext cluster) {
         this.cluster = cluster;
@@ -61,7 +61,7 @@ final class VmDiagnostic {
     private void collect(ResourceDefinition resource) {
         switch (resource) {
             case PrimitiveDefinition primitive -> {
-                if (primitive.agent().isVm(allowsMigration(primitive))) machines.add(primitive);
+                if (primitive.agent().isVm(allowsMigration(primitive))) vms.add(primitive);
             }
             case GroupDefinition group -> group.members().forEach(this::collect);
             case ResourceDefinition.CloneDefinition _, ResourceDefinition.BundleDefinition _ -> {}
@@ -78,11 +78,11 @@ final class VmDiagnostic {
         diagnostic.migrationChecks(found);
         diagnostic.emptyMigrationChecks(found);
         diagnostic.serviceChecks(found);
-        for (PrimitiveDefinition vm : diagnostic.machines) diagnostic.timeLimit(vm, found);
+        for (PrimitiveDefinition vm : diagnostic.vms) diagnostic.migrationTimeout(vm, found);
     }
 
-    private List<String> those(Predicate<PrimitiveDefinition> which) {
-        return machines.stream().filter(which).map(PrimitiveDefinition::id).toList();
+    private List<String> idsMatching(Predicate<PrimitiveDefinition> which) {
+        return vms.stream().filter(which).map(PrimitiveDefinition::id).toList();
     }
 
     private Optional<String> setting(PrimitiveDefinition vm, String name) {
@@ -100,12 +100,12 @@ final class VmDiagnostic {
 
     /// Reports a missing `allow-migrate`, unless the VM could not migrate anyway, as on a file system that only one host mounts.
     private void liveMigration(Consumer<Finding> found) {
-        var cold = new ArrayList<>(those(vm -> !allowsMigration(vm)));
+        var cold = new ArrayList<>(idsMatching(vm -> !allowsMigration(vm)));
         for (VmFinding it : cluster.snapshot().reports().prechecks().findings())
             if (it.kind() == VmFinding.Kind.CANNOT_MIGRATE) cold.remove(it.resource());
         var helped = new ArrayList<String>();
         var fixes = new ArrayList<Fix>();
-        for (String vm : cold.stream().limit(MOST_TRIED).toList()) {
+        for (String vm : cold.stream().limit(MAX_SIMULATED_VMS).toList()) {
             // This VM may depend on an earlier one, so their fixes are simulated together.
             helped.add(vm);
             allowMigration(vm, helped)
@@ -127,21 +127,21 @@ final class VmDiagnostic {
     }
 
     private Optional<Fix> allowMigration(String vm, List<String> all) {
-        Function<Remedies, Stream<Remedy>> change =
+        Function<RemedyFactory, Stream<Remedy>> change =
                 it -> all.stream().flatMap(each -> it.meta(each, "allow-migrate", "true"));
         var hosts = ActiveOnHost.hosts(cluster.document(), vm);
         return hosts.isEmpty()
-                ? cluster.advisor().check(change)
+                ? cluster.advisor().confirm(change)
                 : cluster.advisor()
-                        .supposingDrain(hosts.getFirst())
-                        .check(new Goal.Spared(vm, hosts.getFirst()), change);
+                        .forDrainOf(hosts.getFirst())
+                        .confirm(new Goal.Spared(vm, hosts.getFirst()), change);
     }
 
     /// No command is offered, because a changed parameter may restart the VM.
     private void migrationOptions(Consumer<Finding> found) {
         String remedy =
                 " Remove that option at the VM's next downtime: a changed parameter may restart it.";
-        List<String> postCopy = those(vm -> hasMigrationOption(vm, "postcopy"));
+        List<String> postCopy = idsMatching(vm -> hasMigrationOption(vm, "postcopy"));
         if (!postCopy.isEmpty())
             found.accept(
                     new Finding(
@@ -150,7 +150,7 @@ final class VmDiagnostic {
                                     .formatted(NameList.and(postCopy)),
                             "After the switch to post-copy neither host has the guest's whole memory."
                                     + remedy));
-        List<String> peerToPeer = those(vm -> hasMigrationOption(vm, "--p2p"));
+        List<String> peerToPeer = idsMatching(vm -> hasMigrationOption(vm, "--p2p"));
         if (!peerToPeer.isEmpty())
             found.accept(
                     new Finding(
@@ -170,7 +170,7 @@ final class VmDiagnostic {
 
     private void stickiness(Consumer<Finding> found) {
         List<String> loose =
-                those(vm ->
+                idsMatching(vm ->
                         setting(vm, "resource-stickiness")
                                 .filter(value -> !value.equals("0"))
                                 .isEmpty());
@@ -187,7 +187,7 @@ final class VmDiagnostic {
     private void changes(Consumer<Finding> found) {
         if (cluster.snapshot().policy() == Policy.PACEMAKER) return;
         List<String> ineffective =
-                those(vm ->
+                idsMatching(vm ->
                         overwritesDefinition(vm)
                                 && setting(vm, "on-change")
                                         .filter("keep"::equalsIgnoreCase)
@@ -201,7 +201,7 @@ final class VmDiagnostic {
                                     + others(ineffective),
                             command(ineffective, "on-change", "restart")));
         List<String> undecided =
-                those(vm -> setting(vm, "on-change").isEmpty() && !overwritesDefinition(vm));
+                idsMatching(vm -> setting(vm, "on-change").isEmpty() && !overwritesDefinition(vm));
         if (!undecided.isEmpty())
             found.accept(
                     Finding.advice(
@@ -222,7 +222,7 @@ final class VmDiagnostic {
     private void migrationChecks(Consumer<Finding> found) {
         if (pacemaker.recordsMigrationsSeparately()) return;
         List<String> ineffective =
-                those(vm ->
+                idsMatching(vm ->
                         setting(vm, "migration-check")
                                 .filter(level -> !level.equals("0"))
                                 .isPresent());
@@ -242,7 +242,7 @@ final class VmDiagnostic {
         if (!pacemaker.recordsMigrationsSeparately()) return;
         Snapshot now = cluster.snapshot();
         List<String> empty =
-                those(vm ->
+                idsMatching(vm ->
                         setting(vm, "migration-check")
                                         .filter(level -> !level.equals("0"))
                                         .isPresent()
@@ -262,7 +262,7 @@ final class VmDiagnostic {
     }
 
     private void serviceChecks(Consumer<Finding> found) {
-        List<String> checked = those(vm -> setting(vm, ServiceHealth.CHECK).isPresent());
+        List<String> checked = idsMatching(vm -> setting(vm, ServiceHealth.CHECK).isPresent());
         for (String vm : checked)
             ServiceCheck.of(cluster.document(), vm)
                     .flatMap(it -> it.obstacle(cluster.snapshot(), vm))
@@ -273,7 +273,7 @@ final class VmDiagnostic {
                                             "The check of %s does not work.".formatted(vm),
                                             it)));
         List<NodeName> silent =
-                checked.isEmpty() ? List.of() : ServiceCheck.hostsInDoubt(cluster.snapshot());
+                checked.isEmpty() ? List.of() : ServiceCheck.hostsWithoutReport(cluster.snapshot());
         if (!silent.isEmpty())
             found.accept(
                     new Finding(
@@ -285,7 +285,7 @@ final class VmDiagnostic {
     }
 
     private void management(Consumer<Finding> found) {
-        for (PrimitiveDefinition vm : machines)
+        for (PrimitiveDefinition vm : vms)
             if (!ResourceSettings.isManaged(cluster.document(), vm.id()))
                 found.accept(
                         Finding.warning(
@@ -308,7 +308,7 @@ final class VmDiagnostic {
 
     // ---- The timeout of live migrations.
 
-    private void timeLimit(PrimitiveDefinition vm, Consumer<Finding> found) {
+    private void migrationTimeout(PrimitiveDefinition vm, Consumer<Finding> found) {
         Duration took = lastMigration(vm.id());
         Optional<OperationDefinition> operation =
                 vm.operations().stream()
@@ -319,7 +319,7 @@ final class VmDiagnostic {
                         .flatMap(it -> it.attribute("timeout"))
                         .flatMap(Interval::parse)
                         .map(Interval::toDuration)
-                        .orElse(USUAL_LIMIT);
+                        .orElse(DEFAULT_TIMEOUT);
         if (took.multipliedBy(3).compareTo(limit.multipliedBy(2)) <= 0) return;
         String id = operation.map(it -> it.attribute("id", "")).orElse(vm.id() + "-migrate_to");
         found.accept(

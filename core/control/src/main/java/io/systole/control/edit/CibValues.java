@@ -28,7 +28,7 @@ public final class CibValues {
     }
 
     /// Returns whether both CIBs have the same configuration. The status is ignored.
-    public static boolean isSame(Element one, Element other) {
+    public static boolean hasSameConfiguration(Element one, Element other) {
         return one.child("configuration").isPresent()
                 && other.child("configuration").isPresent()
                 && TreeEdit.same(
@@ -41,7 +41,7 @@ public final class CibValues {
                 .child("configuration")
                 .flatMap(configuration -> configuration.child("crm_config"))
                 .stream()
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .filter(pair -> pair.is("nvpair") && pair.attribute("name", "").equals(name))
                 .flatMap(pair -> pair.attribute("value").stream())
                 .findFirst();
@@ -103,7 +103,7 @@ public final class CibValues {
     }
 
     /// Returns the DC, or the last one if there is none at present.
-    public static Optional<NodeName> coordinator(Element document) {
+    public static Optional<NodeName> dc(Element document) {
         String id = document.attribute("dc-uuid", "");
         return clusterNodes(document).entrySet().stream()
                 .filter(host -> host.getValue().equals(id))
@@ -149,7 +149,7 @@ public final class CibValues {
     public static boolean isShuttingDown(Element document, NodeName host) {
         return nodeState(document, host).stream()
                 .flatMap(state -> state.children("transient_attributes"))
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .anyMatch(pair ->
                         pair.attribute("name", "").equals("shutdown")
                                 && isSet(pair.attribute("value", "")));
@@ -241,7 +241,8 @@ public final class CibValues {
     }
 
     /// Removes an attribute, and its block if that is then empty.
-    public static Element withoutTraceOf(Element document, NodeName host, String name) {
+    public static Element withoutAttributeAndEmptyBlock(
+            Element document, NodeName host, String name) {
         return changingNode(
                 withoutAttribute(document, host, name),
                 host,

@@ -33,10 +33,10 @@ public final class ConfigurationDifference {
     }
 
     public static List<String> between(Element before, Element after, Disclosure disclosure) {
-        if (CibValues.isSame(before, after)) return List.of();
+        if (CibValues.hasSameConfiguration(before, after)) return List.of();
         var difference = new ConfigurationDifference(Secrets.of(before, after), disclosure);
-        var old = things(before);
-        var now = things(after);
+        var old = elementsByLabel(before);
+        var now = elementsByLabel(after);
         old.forEach((name, element) -> {
             if (!now.containsKey(name))
                 difference.lines.add(name + " removed" + difference.summary(element));
@@ -46,7 +46,7 @@ public final class ConfigurationDifference {
     }
 
     /// Returns the nodes, resources, constraints and so on, by labels such as `node xen1`.
-    private static Map<String, Element> things(Element document) {
+    private static Map<String, Element> elementsByLabel(Element document) {
         var things = new LinkedHashMap<String, Element>();
         for (Element section :
                 document.child("configuration").map(Element::children).orElse(List.of()))

@@ -60,7 +60,7 @@ public final class Drain {
     }
 
     /// Stores the reason for the drain, to be shown in the status.
-    public static Element because(Element document, NodeName host, String reason) {
+    public static Element withReason(Element document, NodeName host, String reason) {
         return CibValues.withAttribute(document, host, REASON, reason);
     }
 
@@ -74,7 +74,7 @@ public final class Drain {
     }
 
     /// Ends the standby. The resources that ran there stay on the hosts where they are now.
-    public static Element endAlone(Element document, NodeName host) {
+    public static Element endWithoutReturn(Element document, NodeName host) {
         return withoutNote(CibValues.withAttribute(document, host, "standby", "off"), host);
     }
 

@@ -33,7 +33,7 @@ public final class EditedDefinitions {
     }
 
     /// Returns `document` with the note that the VM has in `other`.
-    public static Element asIn(Element other, Element document, String vm) {
+    public static Element withNoteFrom(Element other, Element document, String vm) {
         Optional<String> note = ResourceSettings.value(other, vm, NOTE);
         if (note.equals(ResourceSettings.value(document, vm, NOTE))) return document;
         return note.map(it -> ResourceSettings.with(document, vm, NOTE, it))
@@ -61,7 +61,7 @@ public final class EditedDefinitions {
     }
 
     /// Returns the CIB with one obsolete note removed, if it has any.
-    public static Optional<Element> due(Element document) {
+    public static Optional<Element> withoutObsoleteNote(Element document) {
         return withNote(document, true).stream()
                 .findFirst()
                 .map(it -> ResourceSettings.without(document, it, NOTE));

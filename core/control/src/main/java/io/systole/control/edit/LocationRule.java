@@ -1,7 +1,7 @@
 package io.systole.control.edit;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.rule.DateText;
+import io.systole.cib.rule.RuleDateParser;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -70,7 +70,7 @@ public final class LocationRule {
                 .attribute("node")
                 .or(() ->
                         constraint
-                                .everything()
+                                .selfAndDescendants()
                                 .filter(part -> part.is("expression"))
                                 .flatMap(part -> part.attribute("value").stream())
                                 .findFirst())
@@ -79,10 +79,10 @@ public final class LocationRule {
 
     /// Returns the end of the first date expression that has one.
     public static Optional<Instant> end(Element ruled) {
-        return ruled.everything()
+        return ruled.selfAndDescendants()
                 .filter(part -> part.is("date_expression"))
                 .flatMap(part -> part.attribute("end").stream())
-                .flatMap(text -> DateText.parse(text, Instant.EPOCH).stream())
+                .flatMap(text -> RuleDateParser.parse(text, Instant.EPOCH).stream())
                 .findFirst();
     }
 }

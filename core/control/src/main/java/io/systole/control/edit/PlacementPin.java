@@ -115,7 +115,7 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
     }
 
     /// Returns the first pin without an expiry of each resource that has one.
-    public static SequencedMap<String, PlacementPin> lasting(Element document) {
+    public static SequencedMap<String, PlacementPin> withoutExpiry(Element document) {
         var lasting = new LinkedHashMap<String, PlacementPin>();
         for (Element constraint : TemporaryRule.constraints(document)) {
             String resource = constraint.attribute("rsc", "");

@@ -93,7 +93,7 @@ public final class ReferenceRemover {
             String member = MEMBERS.getOrDefault(child.name(), "");
             if (isVoid.test(child)
                     || (child.child(member).isPresent() && rest.child(member).isEmpty()))
-                child.everything()
+                child.selfAndDescendants()
                         .filter(it -> !isMember(it) && !it.id().isEmpty())
                         .forEach(it -> gone.put(it.id(), it));
             else left.add(rest);
@@ -105,7 +105,7 @@ public final class ReferenceRemover {
     private static Element withSharedParts(Element element, Map<String, Element> gone) {
         Element shared = gone.get(element.attribute("id-ref", ""));
         if (shared != null) {
-            shared.everything().forEach(it -> gone.remove(it.id()));
+            shared.selfAndDescendants().forEach(it -> gone.remove(it.id()));
             return element.attribute("name").map(it -> shared.with("name", it)).orElse(shared);
         }
         List<Element> children =

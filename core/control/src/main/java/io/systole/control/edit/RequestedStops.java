@@ -37,7 +37,7 @@ public final class RequestedStops {
     public static String explain(Element document, String resource) {
         if (TargetRole.isStopped(document, resource))
             return "%s is stopped on request. To start it: systole start %1$s".formatted(resource);
-        return new RequestedStops(CibReader.understand(document))
+        return new RequestedStops(CibReader.fromTree(document))
                 .awaitedBy(resource)
                 .map(it ->
                         "%s does not run, because it needs %s, which is stopped on request. To start both: systole start %2$s"

@@ -54,7 +54,7 @@ public final class ResourceRelease {
     }
 
     /// Returns the online hosts that still have a history of a resource that is not configured.
-    public static List<NodeName> remembering(Element document, String resource) {
+    public static List<NodeName> hostsWithHistory(Element document, String resource) {
         if (ResourceSettings.find(document, resource).isPresent()) return List.of();
         return CibValues.hosts(document).keySet().stream()
                 .filter(host -> CibValues.isOnline(document, host))

@@ -28,7 +28,7 @@ public final class ResourceSettings {
         return value(document, resource, REASON);
     }
 
-    public static Element because(Element document, String resource, String reason) {
+    public static Element withReason(Element document, String resource, String reason) {
         return with(document, resource, REASON, reason);
     }
 
@@ -138,7 +138,7 @@ public final class ResourceSettings {
     /// Returns the ids of the primitives that a resource consists of.
     public static List<String> primitives(Element document, String resource) {
         return find(document, resource).stream()
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .filter(element -> element.is("primitive"))
                 .map(Element::id)
                 .toList();

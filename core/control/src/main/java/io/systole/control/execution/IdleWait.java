@@ -46,7 +46,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
             boolean lasts = cluster.now().isAfter(since.plus(CONFIRMATION));
             Optional<String> awaited = activity;
             if (activity.isEmpty() && lasts) {
-                NodeName dc = CibValues.coordinator(view.document()).orElseThrow();
+                NodeName dc = CibValues.dc(view.document()).orElseThrow();
                 if (isIdle.test(dc)) {
                     // The answer may have taken long.
                     view = cluster.view();
@@ -82,9 +82,10 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
         if (!view.isSettled())
             return WaitingText.of(view)
                     .or(() -> Optional.of("Waiting for the probes after a migration."));
-        if (PendingChanges.isAwaited(view.document()) && PendingChanges.due(view).isPresent())
+        if (PendingChanges.hasUnfinishedRequests(view.document())
+                && PendingChanges.due(view).isPresent())
             return Optional.of("Waiting for systoled on the DC to complete a request.");
-        for (UnconfirmedFailureState alarm : view.snapshot().observe().alarms())
+        for (UnconfirmedFailureState alarm : view.snapshot().observe().unconfirmedFailures())
             if (alarm instanceof UnconfirmedFailureState.Open open)
                 return Optional.of("Waiting: " + open.describe() + ".");
         List<PrimitiveState> states = view.snapshot().observe().primitives();
@@ -105,7 +106,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
                 cluster.clusterNodes().stream()
                         .filter(it -> CibValues.isOnline(document, it))
                         .toList();
-        return CibValues.coordinator(document).filter(online::contains).isEmpty()
+        return CibValues.dc(document).filter(online::contains).isEmpty()
                 || online.stream()
                         .anyMatch(it ->
                                 !CibValues.hasJoined(document, it)

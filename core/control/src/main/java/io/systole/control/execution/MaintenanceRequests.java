@@ -65,7 +65,7 @@ public final class MaintenanceRequests {
     private Element because(Element document, List<NodeName> hosts) {
         Element changed = document;
         if (reason.isPresent())
-            for (NodeName host : hosts) changed = Drain.because(changed, host, reason.get());
+            for (NodeName host : hosts) changed = Drain.withReason(changed, host, reason.get());
         return changed;
     }
 

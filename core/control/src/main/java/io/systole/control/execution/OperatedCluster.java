@@ -5,7 +5,7 @@ import io.systole.control.Cluster;
 import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.history.ClusterEvent;
-import io.systole.control.history.ClusterEvents;
+import io.systole.control.history.ClusterEventFinder;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
@@ -43,7 +43,7 @@ public final class OperatedCluster {
     public OperatedCluster(
             Cluster cluster, ClusterTime time, Function<Optional<Policy>, Policy> policy) {
         this(cluster, time, policy, Optional.empty());
-        var eventFinder = new ClusterEvents(cluster.document(), time.instant());
+        var eventFinder = new ClusterEventFinder(cluster.document(), time.instant());
         cluster.watch(document -> changed(eventFinder, document));
     }
 
@@ -59,7 +59,7 @@ public final class OperatedCluster {
     }
 
     /// Returns an instance for a single request of a user. It collects no events from the cluster.
-    public static OperatedCluster briefly(
+    public static OperatedCluster forRequest(
             Cluster cluster,
             ClusterTime time,
             Function<Optional<Policy>, Policy> policy,
@@ -69,7 +69,7 @@ public final class OperatedCluster {
 
     // ---- Events.
 
-    private synchronized void changed(ClusterEvents eventFinder, Element document) {
+    private synchronized void changed(ClusterEventFinder eventFinder, Element document) {
         for (ClusterEvent event : eventFinder.after(document, time.instant()))
             events.add(new Event(time.instant(), event.message(), Optional.of(event)));
     }
@@ -124,7 +124,7 @@ public final class OperatedCluster {
     }
 
     /// Seeds the cache with a view and its status. They are used for as long as the view is current.
-    public OperatedCluster knowing(ClusterView knownView, ClusterStatus status) {
+    public OperatedCluster withCachedView(ClusterView knownView, ClusterStatus status) {
         view = Optional.of(knownView);
         knownStatus = Optional.of(status);
         return this;
@@ -167,7 +167,7 @@ public final class OperatedCluster {
         for (int attempt = 1; ; attempt++) {
             Element basis = document();
             Element changed = FailedCheckNotes.without(basis, resource);
-            if (CibValues.isSame(basis, changed)) return ClusterReply.ACCEPTED;
+            if (CibValues.hasSameConfiguration(basis, changed)) return ClusterReply.ACCEPTED;
             // The clean-up itself changes the configuration: Pacemaker sets last-lrm-refresh.
             ClusterReply reply = change(basis, changed);
             if (reply.isAccepted() || attempt == RequestSubmission.ATTEMPTS) return reply;

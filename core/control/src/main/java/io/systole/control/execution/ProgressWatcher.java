@@ -25,19 +25,19 @@ public final class ProgressWatcher {
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
 
     private final OperatedCluster cluster;
-    private final Consumer<Event> news;
+    private final Consumer<Event> listener;
     private final RequestScope scope = new RequestScope();
     private final Map<String, FailedCheck> failedChecks = new LinkedHashMap<>();
     private final Set<String> restarted = new HashSet<>();
     private int reported;
     private Instant lastNews;
     private String awaited = "";
-    private List<LeftoverDomain> troubles = List.of();
+    private List<LeftoverDomain> leftovers = List.of();
 
     /// @param news receives the events from now on, as far as they are in [#scope]
-    public ProgressWatcher(OperatedCluster cluster, Consumer<Event> news) {
+    public ProgressWatcher(OperatedCluster cluster, Consumer<Event> listener) {
         this.cluster = cluster;
-        this.news = news;
+        this.listener = listener;
         this.lastNews = cluster.now();
         this.reported = cluster.eventsAfter(0).size();
     }
@@ -68,12 +68,12 @@ public final class ProgressWatcher {
                 }
                 lastNote = note;
             }
-            reportTroubles();
-            reportNews();
+            reportLeftovers();
+            reportEvents();
             boolean isOver = !isChanged && !(progress instanceof Progress.UnderWay);
             if (isOver) return progress;
             if (cluster.now().isAfter(deadline)) return new Progress.UnderWay(lastNote);
-            if (lastNote.isEmpty()) breakSilence();
+            if (lastNote.isEmpty()) reportWaiting();
             cluster.pause();
         }
     }
@@ -120,24 +120,25 @@ public final class ProgressWatcher {
                 && failedChecks.get(vm).occasion() != FailedCheck.Occasion.START) restarted.add(vm);
     }
 
-    private void reportTroubles() {
-        List<LeftoverDomain> known = troubles;
-        troubles = cluster.cluster().leftoverDomains();
-        for (LeftoverDomain it : troubles) if (!known.contains(it)) cluster.announce(it.sentence());
+    private void reportLeftovers() {
+        List<LeftoverDomain> known = leftovers;
+        leftovers = cluster.cluster().leftoverDomains();
+        for (LeftoverDomain it : leftovers)
+            if (!known.contains(it)) cluster.announce(it.sentence());
     }
 
-    private void reportNews() {
+    private void reportEvents() {
         var events = cluster.eventsAfter(reported);
         reported += events.size();
         for (Event event : events)
             if (event.source().map(scope::follow).orElse(true)) {
                 lastNews = cluster.now();
                 event.source().ifPresent(this::follow);
-                news.accept(event);
+                listener.accept(event);
             }
     }
 
-    private void breakSilence() {
+    private void reportWaiting() {
         if (cluster.now().isBefore(lastNews.plus(LONGEST_SILENCE))) return;
         lastNews = cluster.now();
         String now = WaitingText.of(cluster.view()).orElse(awaited);

@@ -64,7 +64,7 @@ public final class RequestSubmission {
             if (requester.getConsent(plan, plan.needingConsent(request))) continue;
             if (!(cluster.change(now.document(), plan.changed())
                     instanceof ClusterReply.Refused(var cause))) return Optional.empty();
-            if (CibValues.isSame(now.document(), cluster.document()))
+            if (CibValues.hasSameConfiguration(now.document(), cluster.document()))
                 return Optional.of(
                         new Rejection(Kind.REFUSED_BY_CLUSTER, "The cluster refused it: " + cause));
         }

@@ -73,7 +73,7 @@ public final class DefectFinder {
     ///
     /// @param results the latest results of each host
     /// @param domains the names of the domains on this host
-    public void look(
+    public void update(
             List<Vm> vms, Map<NodeName, List<PrecheckResult>> results, Set<String> domains) {
         var byHost = new LinkedHashMap<NodeName, Map<String, List<PrecheckResult>>>();
         results.forEach((it, all) ->

@@ -13,7 +13,7 @@ public final class PublishedFacts {
     public static String of(Element document, NodeName host) {
         return CibValues.nodeState(document, host).stream()
                 .flatMap(state -> state.children("transient_attributes"))
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .filter(pair -> pair.attribute("name", "").equals(HostFact.ATTRIBUTE))
                 .map(pair -> pair.attribute("value", ""))
                 .findFirst()

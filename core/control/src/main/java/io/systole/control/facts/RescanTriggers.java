@@ -18,7 +18,7 @@ public final class RescanTriggers {
     /// Returns a unique text for each trigger, which stays the same from one CIB to the next.
     public static Set<String> in(Element document, NodeName host) {
         var triggers = new HashSet<String>();
-        triggers.add("DC " + CibValues.coordinator(document));
+        triggers.add("DC " + CibValues.dc(document));
         for (NodeName node : CibValues.clusterNodes(document).keySet()) {
             triggers.add(node + " " + CibValues.isOnline(document, node));
             for (HostFact fact : HostFact.parse(PublishedFacts.of(document, node)))

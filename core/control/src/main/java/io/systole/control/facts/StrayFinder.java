@@ -80,12 +80,12 @@ public final class StrayFinder {
     ///
     /// @param names   by VM
     /// @param domains by name
-    public void look(Snapshot cluster, Map<String, GuestName> names, Map<String, State> domains) {
+    public void update(Snapshot cluster, Map<String, GuestName> names, Map<String, State> domains) {
         if (domains.isEmpty()) {
             forget();
             return;
         }
-        var scan = new Look(cluster);
+        var scan = new GuestScan(cluster);
         var seen = new HashMap<String, Instant>();
         var confirmed = new LinkedHashMap<String, HostFact.Running>();
         names.forEach((vm, name) -> {
@@ -120,13 +120,13 @@ public final class StrayFinder {
     }
 
     /// Judges the guests of one scan. It queries the scheduler only about a guest that the histories don't plainly show here.
-    private final class Look {
+    private final class GuestScan {
         private final Snapshot cluster;
         private final Set<String> recorded;
         private final Set<String> reportedElsewhere = new HashSet<>();
         private final Map<String, PrimitiveState> states = new HashMap<>();
 
-        Look(Snapshot cluster) {
+        GuestScan(Snapshot cluster) {
             this.cluster = cluster;
             this.recorded = ActiveOnHost.on(cluster.document(), host);
             for (NodeName other : cluster.clusterNodes())

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Finds what has happened between consecutive CIBs: host events, operations, false alarms and failed checks. Both
-/// [ClusterEvents] and [HistoryBuilder] build on it.
+/// [ClusterEventFinder] and [HistoryBuilder] build on it.
 final class ClusterChanges {
     /// @param operations those that have begun or ended, the oldest first, except stops that only clean up after a migration
     /// @param removedCopies the stops of what a probe had found on the target of a failed migration
@@ -20,8 +20,8 @@ final class ClusterChanges {
             List<PastOperation> removedCopies,
             FailedCheckTracker.News checks) {}
 
-    private final NewOperations operations = new NewOperations();
-    private final FalseAlarms alarms = new FalseAlarms();
+    private final NewOperationFinder operations = new NewOperationFinder();
+    private final FalseAlarmFinder alarms = new FalseAlarmFinder();
     private final MigrationEnds ends = new MigrationEnds();
     private final MembershipChanges membership = new MembershipChanges(ends);
     private final FailedCheckTracker checks;
@@ -46,7 +46,8 @@ final class ClusterChanges {
             Holds held = heldBefore(operation, found, at);
             Optional<PastOperation> arrival = ends.follow(operation, held);
             if (held == Holds.RESOURCE || operation.failure().isPresent()) found.add(operation);
-            else if (held == Holds.INCOMPLETE_COPY && operation.hasWorked()) removed.add(operation);
+            else if (held == Holds.INCOMPLETE_COPY && operation.hasSucceeded())
+                removed.add(operation);
             arrival.ifPresent(found::add);
         }
         last = document;

@@ -5,7 +5,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.util.List;
 
-/// An event that is shown to the operator as it happens, such as a drain, a migration or a failure. [ClusterEvents] finds them.
+/// An event that is shown to the operator as it happens, such as a drain, a migration or a failure. [ClusterEventFinder] finds them.
 public sealed interface ClusterEvent {
     /// An event of one resource. The `reason` of a failure is empty if the agent has given none.
     sealed interface OfResource extends ClusterEvent {

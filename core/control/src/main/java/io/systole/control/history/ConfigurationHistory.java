@@ -91,7 +91,8 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
         void accept(JournalEntry entry) {
             Element document = entry.update().document();
             boolean isChange =
-                    changes.isEmpty() || !CibValues.isSame(documents.getLast(), document);
+                    changes.isEmpty()
+                            || !CibValues.hasSameConfiguration(documents.getLast(), document);
             // A patched CIB still shows who made the previous change.
             if (!isChange || entry.update().patch().isPresent()) noteAuthor(document);
             if (isChange) add(entry.at(), document);

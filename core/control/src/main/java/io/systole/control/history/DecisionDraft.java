@@ -18,14 +18,14 @@ final class DecisionDraft {
 
     private final PastDecision decision;
     private final Map<String, Map<Slot, PastOperation>> operations = new LinkedHashMap<>();
-    private final Map<String, Downtimes.Down> downs = new HashMap<>();
+    private final Map<String, DowntimeTracker.Down> downs = new HashMap<>();
 
     /// @param decision still without its movements
     DecisionDraft(PastDecision decision) {
         this.decision = decision;
     }
 
-    void add(PastOperation operation, Optional<Downtimes.Down> down) {
+    void add(PastOperation operation, Optional<DowntimeTracker.Down> down) {
         operations
                 .computeIfAbsent(operation.resource(), _ -> new LinkedHashMap<>())
                 .put(new Slot(operation.host(), operation.task()), operation);
@@ -52,14 +52,16 @@ final class DecisionDraft {
         var movements = new ArrayList<Movement>();
         operations.forEach((resource, ofResource) ->
                 movements.addAll(
-                        Movements.of(
+                        MovementFinder.of(
                                 resource,
                                 ofResource.values().stream()
                                         .map(it -> it.with(reports))
                                         .toList())));
         // A clone has no downtime, because its other instances keep running.
         if (!downs.isEmpty())
-            downs.keySet().retainAll(CibReader.understand(decision.before()).resources().single());
+            downs.keySet()
+                    .retainAll(
+                            CibReader.fromTree(decision.before()).resources().unclonedPrimitives());
         movements.replaceAll(movement ->
                 Optional.ofNullable(downs.get(movement.resource()))
                         .map(movement::after)

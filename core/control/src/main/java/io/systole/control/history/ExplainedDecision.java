@@ -37,7 +37,7 @@ public record ExplainedDecision(
             PastDecision decision,
             Function<Optional<Policy>, Policy> choice,
             Disclosure disclosure) {
-        var cib = CibReader.understand(decision.before());
+        var cib = CibReader.fromTree(decision.before());
         Policy policy = choice.apply(Scheduler.policyOf(cib, decision.at()));
         var explanation = Scheduler.scheduleLive(cib, decision.at(), policy).explanation();
         var movements =
@@ -74,7 +74,7 @@ public record ExplainedDecision(
                         // After a gap the last known CIB may lead to no move at all.
                         .filter(why -> why.outcome().change().isPresent())
                         .flatMap(why ->
-                                OperatorReasonText.of(decision.before()).motives(why).stream());
+                                OperatorReasonText.of(decision.before()).mainCauses(why).stream());
         Stream<String> occasion = decision.occasion(movement).stream();
         if (movement.isAfterLoss()) return occasion.toList();
         var all = Stream.of(ofRequest, occasion, ofScheduler).flatMap(it -> it).distinct().toList();

@@ -32,7 +32,7 @@ public record FollowedDisks(Instant at, String resource, String change) {
     }
 
     static List<FollowedDisks> between(Element before, Element after, Instant at) {
-        if (CibValues.isSame(before, after)) return List.of();
+        if (CibValues.hasSameConfiguration(before, after)) return List.of();
         Map<String, String> earlier = noted(before);
         return noted(after).entrySet().stream()
                 .filter(it -> !it.getValue().equals(earlier.get(it.getKey())))

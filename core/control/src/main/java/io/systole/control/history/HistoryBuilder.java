@@ -39,8 +39,8 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     /// The migration reports by key. They may arrive after the results that they are about.
     private final Map<String, MigrationReport> reports = new HashMap<>();
 
-    private final Downtimes downtimes = new Downtimes();
-    private final PastDrains drains = new PastDrains();
+    private final DowntimeTracker downtimes = new DowntimeTracker();
+    private final PastDrainTracker drains = new PastDrainTracker();
     private Duration lossDelay = Duration.ZERO;
     private @Nullable ClusterChanges changes;
     private @Nullable JournalEntry last;
@@ -89,7 +89,8 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
 
     public Timeline timeline() {
         if (last == null) return Timeline.EMPTY;
-        Set<String> single = CibReader.understand(last.update().document()).resources().single();
+        Set<String> single =
+                CibReader.fromTree(last.update().document()).resources().unclonedPrimitives();
         return new Timeline(downtimes.of(single), drains.all());
     }
 
@@ -123,7 +124,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
         lastSeen.put(operation.host(), entry.at());
         var onHost = pending.computeIfAbsent(operation.host(), _ -> new HashMap<>());
         onHost.remove(operation.resource());
-        Optional<Downtimes.Down> down = downtimes.follow(operation);
+        Optional<DowntimeTracker.Down> down = downtimes.follow(operation);
         if (!operation.isMovement()) return;
         DecisionDraft draft = draft(operation, before, entry);
         draft.add(operation, down);

@@ -88,7 +88,7 @@ final class MembershipChanges {
     private static boolean isOfStartingPacemaker(Element document) {
         return !CibValues.isAnyHostOnline(document)
                 && document.children("status")
-                        .flatMap(Element::everything)
+                        .flatMap(Element::selfAndDescendants)
                         .noneMatch(it -> it.is("lrm"));
     }
 
@@ -106,7 +106,7 @@ final class MembershipChanges {
     private List<String> ranOn(NodeName host, Instant at) {
         Element document = Objects.requireNonNull(lastOnline.get(host));
         return ActiveOnHost.on(document, host).stream()
-                .filter(CibReader.understand(document).resources().single()::contains)
+                .filter(CibReader.fromTree(document).resources().unclonedPrimitives()::contains)
                 .filter(resource ->
                         ends.on(host, resource, document, at) == MigrationEnds.Holds.RESOURCE)
                 .toList();

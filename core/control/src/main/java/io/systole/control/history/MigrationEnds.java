@@ -35,7 +35,7 @@ final class MigrationEnds {
 
         Departure(PastOperation operation) {
             this.operation = operation;
-            hasLeft = operation.hasWorked();
+            hasLeft = operation.hasSucceeded();
         }
     }
 
@@ -65,13 +65,13 @@ final class MigrationEnds {
         }
         Departure departure = departures.get(resource);
         if (departure == null) {
-            if (operation.is(Task.STOP) && operation.hasWorked()) open.remove(here);
+            if (operation.is(Task.STOP) && operation.hasSucceeded()) open.remove(here);
             return Optional.empty();
         }
         boolean isMonitor = operation.is(Task.MONITOR);
         if (isMonitor && operation.isPending()) return Optional.empty();
         if (operation.host().equals(departure.operation.target()))
-            departure.isFound = isMonitor && operation.hasWorked();
+            departure.isFound = isMonitor && operation.hasSucceeded();
         else if (isMonitor && operation.host().equals(departure.operation.host()))
             departure.hasLeft = operation.saysStopped();
         if (!isMonitor || !departure.hasLeft || !departure.isFound) return Optional.empty();

@@ -76,7 +76,7 @@ public record Movement(
     }
 
     /// Adds the downtime that this start has ended. The start becomes a restart if the resource was lost with its host.
-    Movement after(Downtimes.Down end) {
+    Movement after(DowntimeTracker.Down end) {
         if (manner != Manner.STARTED && manner != Manner.RESTARTED) return this;
         // After a gap a loss may be known only later than the start.
         Instant since = end.since().isBefore(began) ? end.since() : began;

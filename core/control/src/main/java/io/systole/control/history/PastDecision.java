@@ -45,7 +45,7 @@ public record PastDecision(
         NodeName host = movement.to().orElseThrow();
         if (!ResourceSettings.ids(previous).contains(InstanceName.base(movement.resource())))
             return Optional.of("it was added to the configuration");
-        if (!CibReader.understand(before).resources().isCloned(movement.resource()))
+        if (!CibReader.fromTree(before).resources().isCloned(movement.resource()))
             return Optional.empty();
         if (Drain.isOn(previous, host)) return Optional.of(host + " is back in service");
         if (!CibValues.isOnline(previous, host))

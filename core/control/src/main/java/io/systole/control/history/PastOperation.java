@@ -59,7 +59,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
     }
 
     boolean isArrival() {
-        return is(Task.MIGRATE_FROM) && hasWorked();
+        return is(Task.MIGRATE_FROM) && hasSucceeded();
     }
 
     boolean isProbedArrival() {
@@ -97,7 +97,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
         return entry.isPending();
     }
 
-    public boolean hasWorked() {
+    public boolean hasSucceeded() {
         return entry.status() == ExecutionStatus.DONE.code()
                 && (entry.succeeded()
                         || (is(Task.MONITOR) && entry.exitCode() == ExitCode.PROMOTED));
@@ -105,7 +105,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
 
     /// Returns why the operation has failed, if it has.
     Optional<String> failure() {
-        if (isPending() || hasWorked()) return Optional.empty();
+        if (isPending() || hasSucceeded()) return Optional.empty();
         String reason = entry.attribute("exit-reason", "");
         if (!reason.isEmpty()) return Optional.of(reason);
         boolean timedOut = entry.status() == ExecutionStatus.TIMED_OUT.code();
@@ -130,7 +130,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
     }
 
     /// Returns the call id, which counts the operations of a host.
-    public long call() {
+    public long callId() {
         return entry.callId();
     }
 }

@@ -19,7 +19,7 @@ public final class ResourceExcerpt {
     /// @param resource its id in the histories
     /// @return a state for each instance
     public static List<PrimitiveState> observe(Element document, String resource, Instant at) {
-        var excerpt = CibReader.understand(excerpt(document, resource));
+        var excerpt = CibReader.fromTree(excerpt(document, resource));
         return Scheduler.observe(excerpt, at, Policy.CONTINUITY).primitives().stream()
                 .filter(it -> it.id().equals(InstanceName.base(resource)))
                 .toList();

@@ -38,14 +38,13 @@ public final class AbortPolicy {
 
     /// Returns whether the DC is unchanged. A new one does not wait for the former's operations, and may use another scheduler.
     static boolean hasSameDc(Snapshot before, Snapshot now) {
-        return CibValues.coordinator(now.document())
-                .equals(CibValues.coordinator(before.document()));
+        return CibValues.dc(now.document()).equals(CibValues.dc(before.document()));
     }
 
     /// Returns whether the host is the DC, and may still wait for a `migrate_to` whose record it has erased when another host
     /// joined.
     public static boolean mayBeHiddenOn(NodeName host, String resource, Element document) {
-        return CibValues.coordinator(document).filter(host::equals).isPresent()
+        return CibValues.dc(document).filter(host::equals).isPresent()
                 && HiddenOperation.isPossible(
                         OperationHistories.of(document).entries(host.value(), resource));
     }

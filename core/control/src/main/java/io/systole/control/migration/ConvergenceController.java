@@ -18,7 +18,7 @@ final class ConvergenceController {
     private static final int MAX_THROTTLE = 99;
 
     private final Duration limit;
-    private final RemainingMemoryTrend backlog = new RemainingMemoryTrend();
+    private final RemainingMemoryTrend trend = new RemainingMemoryTrend();
     private Duration allowed = FIRST_PAUSE;
     private Duration wanted;
 
@@ -30,12 +30,12 @@ final class ConvergenceController {
 
     /// Returns a new pause to allow, if any. It is returned again until [#allowed] confirms it.
     Optional<Duration> update(Hypervisor.Copying job, Instant now) {
-        boolean needsHelp = backlog.add(job, now) && !backlog.shrinksQuickly();
+        boolean needsHelp = trend.add(job, now) && !trend.shrinksQuickly();
         if (limit.isZero()) return Optional.empty();
         if (needsHelp) wanted = capped(allowed.multipliedBy(2));
         long throttle = job.progress().throttle().orElse(0);
         boolean mayHelpMore = !allowed.equals(limit) || (throttle > 0 && throttle < MAX_THROTTLE);
-        if (mayHelpMore) backlog.restart(now);
+        if (mayHelpMore) trend.restart(now);
         return Optional.of(wanted).filter(it -> !it.equals(allowed));
     }
 
@@ -50,12 +50,12 @@ final class ConvergenceController {
 
     /// Returns whether the migration will not end.
     boolean isHopeless(Hypervisor.Copying job, Instant now) {
-        return !limit.isZero() && backlog.isStalled(now) && job.pause().compareTo(limit) > 0;
+        return !limit.isZero() && trend.isStalled(now) && job.pause().compareTo(limit) > 0;
     }
 
     /// The hypervisor's estimate ignores what the guest writes meanwhile.
     boolean endsWithin(Hypervisor.Copying job, Duration time) {
-        return backlog.shrinksQuickly()
+        return trend.shrinksQuickly()
                 && job.progress().left().orElse(Long.MAX_VALUE) <= time.toSeconds();
     }
 }

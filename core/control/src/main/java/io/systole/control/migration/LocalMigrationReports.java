@@ -1,9 +1,9 @@
 package io.systole.control.migration;
 
-import io.systole.cib.status.LastingError;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
+import io.systole.cib.status.RetainedMigrationError;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +19,7 @@ final class LocalMigrationReports {
     private final Map<String, MigrationReport> published = new LinkedHashMap<>();
     private final List<MigrationReport> deferred = new ArrayList<>();
 
-    /// The keys of each [LastingError], by transition key.
+    /// The keys of each [RetainedMigrationError], by transition key.
     private final Map<String, String> lastingKeys = new HashMap<>();
 
     private final Set<String> lasting = new HashSet<>();
@@ -39,11 +39,12 @@ final class LocalMigrationReports {
     /// @param own the migrations that this host has recorded
     void follow(OperationHistories histories, List<RecordedMigration> own) {
         for (RecordedMigration it : own)
-            if (it.isDeparture()) lastingKeys.put(it.transitionKey(), LastingError.key(it));
+            if (it.isDeparture())
+                lastingKeys.put(it.transitionKey(), RetainedMigrationError.key(it));
         lasting.clear();
         lasting.addAll(lastingKeys.values());
         for (String key : published.keySet())
-            if (LastingError.isValid(key, histories)) lasting.add(key);
+            if (RetainedMigrationError.isValid(key, histories)) lasting.add(key);
     }
 
     /// Drops the reports about other operations with the next change.

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// reports their results. Not thread-safe.
 public final class MigrationSupervisor {
     /// How long an abort counts towards the limit in [AbortPolicy].
-    private static final Duration MEMORY = Duration.ofHours(1);
+    private static final Duration ABORT_WINDOW = Duration.ofHours(1);
 
     private record Yield(String resource, UrgentWork work, Instant at) {}
 
@@ -37,7 +37,7 @@ public final class MigrationSupervisor {
     private final Consumer<String> log;
 
     /// By transition key.
-    private final Map<String, OutgoingMigration> departures = new LinkedHashMap<>();
+    private final Map<String, OutgoingMigration> outgoingMigrations = new LinkedHashMap<>();
 
     private final Set<String> ended = new HashSet<>();
     private final List<Yield> yields = new ArrayList<>();
@@ -61,19 +61,21 @@ public final class MigrationSupervisor {
         // A write ends the transition, so queued migrations would wait for the longest running one.
         else if (!isAnyMigrating) reports.publishDeferred();
         var progress = new TreeMap<String, MigrationProgress>();
-        for (OutgoingMigration outgoing : departures.values())
+        for (OutgoingMigration outgoing : outgoingMigrations.values())
             outgoing.update(now.now()).ifPresent(it -> progress.put(outgoing.resource(), it));
         return progress;
     }
 
     /// Returns why the hypervisor can't be queried about a running migration, as of the last update.
     public Optional<String> problem() {
-        return departures.values().stream().flatMap(it -> it.problem().stream()).findFirst();
+        return outgoingMigrations.values().stream()
+                .flatMap(it -> it.problem().stream())
+                .findFirst();
     }
 
     /// Returns whether [#update] may have work to do even if the CIB does not change.
     public boolean isBusy() {
-        return !departures.isEmpty() || reports.hasDeferred();
+        return !outgoingMigrations.isEmpty() || reports.hasDeferred();
     }
 
     private void follow(Snapshot now) {
@@ -95,11 +97,12 @@ public final class MigrationSupervisor {
             if (!it.isPending()
                     && ended.add(it.transitionKey())
                     && last != null
-                    && (!it.entry().isRewritten() || departures.containsKey(it.transitionKey()))
+                    && (!it.entry().isRewritten()
+                            || outgoingMigrations.containsKey(it.transitionKey()))
                     && it.isPlannedByContinuity()) report(it, now);
         followDepartures(
                 own.stream().filter(it -> it.isDeparture() && it.isPending()).toList(), now);
-        var keys = new HashSet<>(departures.keySet());
+        var keys = new HashSet<>(outgoingMigrations.keySet());
         own.forEach(it -> keys.add(it.transitionKey()));
         ended.retainAll(keys);
         reports.retain(keys);
@@ -109,20 +112,20 @@ public final class MigrationSupervisor {
     private void followDepartures(List<RecordedMigration> pending, Snapshot now) {
         var running = new HashSet<String>();
         pending.forEach(it -> running.add(it.transitionKey()));
-        departures.forEach((key, it) -> {
+        outgoingMigrations.forEach((key, it) -> {
             if (!ended.contains(key) && it.isHidden(now)) running.add(key);
             if (!running.contains(key))
                 it.yieldedTo()
                         .ifPresent(work -> yields.add(new Yield(it.resource(), work, now.now())));
         });
-        departures.keySet().retainAll(running);
-        yields.removeIf(it -> it.at().plus(MEMORY).isBefore(now.now()));
+        outgoingMigrations.keySet().retainAll(running);
+        yields.removeIf(it -> it.at().plus(ABORT_WINDOW).isBefore(now.now()));
         for (RecordedMigration it : pending)
-            if (!departures.containsKey(it.transitionKey()))
+            if (!outgoingMigrations.containsKey(it.transitionKey()))
                 now.observe()
                         .runningMigration(it.resource())
                         .ifPresent(migration ->
-                                departures.put(
+                                outgoingMigrations.put(
                                         it.transitionKey(),
                                         new OutgoingMigration(
                                                 it,
@@ -132,7 +135,7 @@ public final class MigrationSupervisor {
                                                 hypervisor,
                                                 reports,
                                                 log)));
-        for (OutgoingMigration it : departures.values())
+        for (OutgoingMigration it : outgoingMigrations.values())
             it.changed(
                     now,
                     yields.stream()
@@ -150,7 +153,7 @@ public final class MigrationSupervisor {
                     .lastPause(guest(operation, now))
                     .ifPresent(it -> reports.defer(new MigrationReport.Paused(key, it)));
         boolean wasAborted =
-                Optional.ofNullable(departures.get(key))
+                Optional.ofNullable(outgoingMigrations.get(key))
                         .filter(OutgoingMigration::wasAborted)
                         .isPresent();
         if (!operation.isDenied() || wasAborted) return;

@@ -35,7 +35,7 @@ final class OutgoingMigration {
     private final Snapshot before;
     private final BlockedWork blocked;
     private final Hypervisor.Guest guest;
-    private final ConvergenceController steering;
+    private final ConvergenceController convergence;
     private final Hypervisor hypervisor;
     private final LocalMigrationReports reports;
     private final Consumer<String> log;
@@ -76,7 +76,7 @@ final class OutgoingMigration {
         this.timeout = migration.timeout();
         this.changedAt = migration.since();
         this.guest = guest;
-        this.steering = new ConvergenceController(migration.maxPause());
+        this.convergence = new ConvergenceController(migration.maxPause());
         this.hypervisor = hypervisor;
         this.reports = reports;
         this.log = log;
@@ -129,7 +129,7 @@ final class OutgoingMigration {
     Optional<MigrationProgress> update(Instant now) {
         Optional<Hypervisor.Copying> job = job(now);
         if (aborted.isEmpty()) {
-            job.flatMap(it -> steering.update(it, now)).ifPresent(this::allow);
+            job.flatMap(it -> convergence.update(it, now)).ifPresent(this::allow);
             if (mayAbort) reasonToAbort(job, now).ifPresent(this::abort);
             else if (mayEndAtTimeout) outOfTime(job, now).ifPresent(this::abort);
         }
@@ -139,7 +139,7 @@ final class OutgoingMigration {
     private Optional<AbortReason> reasonToAbort(Optional<Hypervisor.Copying> job, Instant now) {
         return demand.or(() -> stall.filter(_ -> !now.isBefore(changedAt.plus(USUAL_GAP))))
                 .filter(it -> it instanceof AbortReason.Cancelled || !isInGrace(job, now))
-                .or(() -> job.filter(it -> steering.isHopeless(it, now)).map(this::tooBusy))
+                .or(() -> job.filter(it -> convergence.isHopeless(it, now)).map(this::tooBusy))
                 .or(() -> outOfTime(job, now));
     }
 
@@ -169,7 +169,7 @@ final class OutgoingMigration {
 
     private void allow(Duration pause) {
         switch (hypervisor.allowPause(guest, pause)) {
-            case Hypervisor.Accepted _ -> steering.allowed(pause);
+            case Hypervisor.Accepted _ -> convergence.allowed(pause);
             case Hypervisor.Refused(var cause) ->
                     logOnce(
                             "pause",
@@ -181,7 +181,7 @@ final class OutgoingMigration {
     private boolean isInGrace(Optional<Hypervisor.Copying> job, Instant now) {
         if (demandedAt.isEmpty()) demandedAt = Optional.of(now);
         return now.isBefore(demandedAt.get().plus(GRACE))
-                && job.filter(it -> steering.endsWithin(it, GRACE)).isPresent();
+                && job.filter(it -> convergence.endsWithin(it, GRACE)).isPresent();
     }
 
     private AbortReason tooBusy(Hypervisor.Copying job) {
@@ -194,7 +194,8 @@ final class OutgoingMigration {
         Duration left = Duration.between(now, migration.since().plus(timeout));
         boolean isLate =
                 left.compareTo(BEFORE_TIMEOUT) <= 0
-                        && job.filter(it -> steering.endsWithin(it, left.minus(GRACE))).isEmpty();
+                        && job.filter(it -> convergence.endsWithin(it, left.minus(GRACE)))
+                                .isEmpty();
         return isLate ? Optional.of(new AbortReason.OutOfTime(timeout)) : Optional.empty();
     }
 

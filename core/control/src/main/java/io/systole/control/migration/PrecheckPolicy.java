@@ -89,7 +89,7 @@ public final class PrecheckPolicy {
                                         && !it.failed())
                         .map(PrimitiveState::id)
                         .collect(Collectors.toSet());
-        Set<String> machines = new HashSet<>(cluster.observe().configured().machines());
+        Set<String> machines = new HashSet<>(cluster.observe().configured().vms());
         return guests.stream()
                 .filter(vm ->
                         needs.localNeeds(vm.resource()).stream()

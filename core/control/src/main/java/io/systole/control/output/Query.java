@@ -32,7 +32,7 @@ public sealed interface Query {
     String text(OperatedCluster cluster, Display display, AnsiColors colors);
 
     /// Returns an error message if the query has a name that the cluster does not know.
-    Optional<String> objection(Snapshot cluster);
+    Optional<String> unknownNameError(Snapshot cluster);
 
     static Optional<Query> of(List<String> words) {
         return Optional.ofNullable(
@@ -78,7 +78,7 @@ public sealed interface Query {
         }
 
         @Override
-        public Optional<String> objection(Snapshot cluster) {
+        public Optional<String> unknownNameError(Snapshot cluster) {
             return Optional.empty();
         }
     }
@@ -117,7 +117,7 @@ public sealed interface Query {
         }
 
         @Override
-        public Optional<String> objection(Snapshot cluster) {
+        public Optional<String> unknownNameError(Snapshot cluster) {
             return unknown(
                     "VM or host",
                     name,
@@ -144,7 +144,7 @@ public sealed interface Query {
         }
 
         @Override
-        public Optional<String> objection(Snapshot cluster) {
+        public Optional<String> unknownNameError(Snapshot cluster) {
             return NameLookup.swapped(cluster.document(), "why-not", resource, host)
                     .or(() -> unknown("VM", resource, cluster.resources()))
                     .or(() -> unknown("host", host, hosts(cluster)));
@@ -187,7 +187,7 @@ public sealed interface Query {
         }
 
         @Override
-        public Optional<String> objection(Snapshot cluster) {
+        public Optional<String> unknownNameError(Snapshot cluster) {
             return Optional.empty();
         }
     }

@@ -29,26 +29,26 @@ public final class StatusTable {
 
     private final ClusterView view;
     private final List<HostStatus> hosts;
-    private final List<VmRow> machines;
-    private final AnsiColors ink;
+    private final List<VmRow> vms;
+    private final AnsiColors colors;
     private final int width;
 
     public StatusTable(
-            ClusterView view, List<HostStatus> hosts, List<VmRow> machines, AnsiColors ink) {
+            ClusterView view, List<HostStatus> hosts, List<VmRow> vms, AnsiColors colors) {
         this.view = view;
         this.hosts = hosts;
-        this.machines = machines;
-        this.ink = ink;
+        this.vms = vms;
+        this.colors = colors;
         int widest = 4;
         for (HostStatus host : hosts) widest = Math.max(widest, host.name().value().length());
-        for (VmRow vm : machines) widest = Math.max(widest, vm.name().length());
+        for (VmRow vm : vms) widest = Math.max(widest, vm.name().length());
         this.width = widest + 2;
     }
 
     /// Returns the whole output: the protection, the tables and the notes.
     public static String of(
             ClusterStatus status, ClusterView view, AnsiColors ink, Display display) {
-        var machines = status.machines().stream().map(it -> VmRow.of(it, status)).toList();
+        var machines = status.vms().stream().map(it -> VmRow.of(it, status)).toList();
         var table = new StatusTable(view, status.hosts(), machines, ink);
         var lines = table.obstacles(false);
         MaintenanceText.summary(view.snapshot()).ifPresent(lines::add);
@@ -107,7 +107,7 @@ public final class StatusTable {
     private List<String> rows(List<PlacedResource> resources, List<HostLoad> loads) {
         var lines = new ArrayList<>(hosts(loads));
         lines.add("");
-        lines.addAll(machines());
+        lines.addAll(vms());
         lines.addAll(others(resources));
         return lines;
     }
@@ -127,12 +127,12 @@ public final class StatusTable {
 
     private List<String> hosts(List<HostLoad> loads) {
         var lines = new ArrayList<String>();
-        lines.add(ink.faint(padded("HOST") + "STATE"));
+        lines.add(colors.faint(padded("HOST") + "STATE"));
         for (HostStatus host : hosts)
             lines.add(
                     padded(host.name().value())
                             + brief(host)
-                            + machinesOn(host.name())
+                            + vmCountOn(host.name())
                             + loads.stream()
                                     .filter(it -> it.host().equals(host.name()))
                                     .map(it ->
@@ -143,37 +143,36 @@ public final class StatusTable {
         return lines;
     }
 
-    private String machinesOn(NodeName host) {
-        long count =
-                machines.stream().filter(vm -> vm.host().filter(host::equals).isPresent()).count();
+    private String vmCountOn(NodeName host) {
+        long count = vms.stream().filter(vm -> vm.host().filter(host::equals).isPresent()).count();
         return count == 0 ? "" : " · " + count + (count == 1 ? " VM" : " VMs");
     }
 
-    public List<String> machines() {
-        return lines(machines);
+    public List<String> vms() {
+        return lines(vms);
     }
 
     /// Returns the VM table for `room` lines. If not all VMs fit, those that are not simply running come first.
-    public List<String> machines(int room) {
-        if (machines.size() < room) return machines();
+    public List<String> vms(int room) {
+        if (vms.size() < room) return vms();
         var shown =
                 new ArrayList<>(
-                        machines.stream()
+                        vms.stream()
                                 .filter(it -> it.state() != PlacedResource.State.RUNNING)
                                 .toList());
-        machines.stream()
+        vms.stream()
                 .filter(it -> it.state() == PlacedResource.State.RUNNING)
                 .limit(Math.max(0, room - shown.size() - 2))
                 .forEach(shown::add);
         var lines = lines(shown);
-        int more = machines.size() - shown.size();
-        if (more > 0) lines.add(ink.faint("… and " + more + " more, running"));
+        int more = vms.size() - shown.size();
+        if (more > 0) lines.add(colors.faint("… and " + more + " more, running"));
         return lines;
     }
 
     private List<String> lines(List<VmRow> shown) {
         var lines = new ArrayList<String>();
-        lines.add(ink.faint(padded("VM") + padded("HOST") + "STATE"));
+        lines.add(colors.faint(padded("VM") + padded("HOST") + "STATE"));
         for (VmRow vm : shown)
             lines.add(
                     padded(vm.name())
@@ -221,18 +220,18 @@ public final class StatusTable {
 
     private String word(VmRow vm) {
         return switch (vm.state()) {
-            case RUNNING -> vm.isSuspended() ? ink.bad("suspended") : ink.good("running");
+            case RUNNING -> vm.isSuspended() ? colors.bad("suspended") : colors.good("running");
             case MIGRATING ->
-                    ink.busy("migrating" + target(vm))
+                    colors.busy("migrating" + target(vm))
                             + share(vm)
                             + vm.details().stream().map(", "::concat).collect(Collectors.joining());
-            case UNHEALTHY -> ink.bad("unhealthy");
-            case STARTING -> ink.busy("starting");
-            case STOPPING -> ink.bad("stopping");
-            case FAILED -> ink.bad("failed");
-            case DOWN -> ink.bad("not running");
+            case UNHEALTHY -> colors.bad("unhealthy");
+            case STARTING -> colors.busy("starting");
+            case STOPPING -> colors.bad("stopping");
+            case FAILED -> colors.bad("failed");
+            case DOWN -> colors.bad("not running");
             case DISABLED -> "stopped on request";
-            case UNKNOWN -> ink.bad("unknown");
+            case UNKNOWN -> colors.bad("unknown");
         };
     }
 
@@ -245,31 +244,31 @@ public final class StatusTable {
                         : " stays";
         var fencing = view.snapshot().fencing(host.name());
         return switch (host.state()) {
-            case ACTIVE -> ink.good("online");
-            case REFILLING -> ink.busy("gets back " + remaining);
-            case SHUTTING_DOWN -> ink.busy("shutting down");
-            case DRAINING -> ink.busy("draining · not safe to power off");
+            case ACTIVE -> colors.good("online");
+            case REFILLING -> colors.busy("gets back " + remaining);
+            case SHUTTING_DOWN -> colors.busy("shutting down");
+            case DRAINING -> colors.busy("draining · not safe to power off");
             case BLOCKED ->
                     view.host(host.name()) instanceof HostState.Blocked doubted
                                     && doubted.isInDoubt()
-                            ? ink.bad("not safe to power off · " + remaining + " in doubt")
+                            ? colors.bad("not safe to power off · " + remaining + " in doubt")
                             : view.host(host.name()) instanceof HostState.Blocked it
                                             && it.awaitsRetry()
-                                    ? ink.busy("draining · waits for the next attempt")
-                                    : ink.bad("can't be emptied: " + remaining + stay);
+                                    ? colors.busy("draining · waits for the next attempt")
+                                    : colors.bad("can't be emptied: " + remaining + stay);
             case EMPTY, OFF -> {
                 if (!host.mayShutDown())
-                    yield ink.bad("empty · " + ShutdownText.brief(view.shutdown(host.name())));
+                    yield colors.bad("empty · " + ShutdownText.brief(view.shutdown(host.name())));
                 var reboot = MaintenanceText.reboot(view.snapshot(), host.name());
-                if (reboot.isPresent() && fencing.isEmpty()) yield ink.busy(reboot.get());
-                if (!host.safeToPowerOff()) yield ink.good("empty · may be shut down");
-                if (fencing.isEmpty()) yield ink.good("safe to power off");
-                yield ink.bad(
+                if (reboot.isPresent() && fencing.isEmpty()) yield colors.busy(reboot.get());
+                if (!host.safeToPowerOff()) yield colors.good("empty · may be shut down");
+                if (fencing.isEmpty()) yield colors.good("safe to power off");
+                yield colors.bad(
                         fencing.get().by().isPresent()
                                 ? "down · was fenced"
                                 : "down · confirmed off");
             }
-            case LOST -> ink.bad(fencing.isPresent() ? "lost · fencing has failed" : "lost");
+            case LOST -> colors.bad(fencing.isPresent() ? "lost · fencing has failed" : "lost");
         };
     }
 
@@ -284,8 +283,8 @@ public final class StatusTable {
         int full = percent * BAR / 100;
         int gap = width - vm.target().map(host -> host.value().length()).orElse(0);
         return " ".repeat(Math.max(1, gap))
-                + ink.busy("█".repeat(full))
-                + ink.faint("░".repeat(BAR - full))
+                + colors.busy("█".repeat(full))
+                + colors.faint("░".repeat(BAR - full))
                 + " %3d %%".formatted(percent);
     }
 

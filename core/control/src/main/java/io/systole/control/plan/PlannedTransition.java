@@ -104,7 +104,7 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
                         fails,
                         reasons.stream()
                                 .findFirst()
-                                .map(OperatorReasonText.of(cluster)::motives)
+                                .map(OperatorReasonText.of(cluster)::mainCauses)
                                 .orElse(List.of())));
     }
 

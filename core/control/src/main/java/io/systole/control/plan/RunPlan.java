@@ -73,7 +73,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         Element document = refilled.document();
         for (String resource : Drain.ran(document, host))
             document = MigrationRule.end(document, resource);
-        return refilled.with(Drain.endAlone(document, host)).atRest();
+        return refilled.with(Drain.endWithoutReturn(document, host)).atRest();
     }
 
     public Verdict verdict() {
@@ -93,7 +93,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     private Optional<String> obstacle(ChangePlan drain, List<NodeName> host) {
         return DrainForecast.obstacles(drain, host)
                 .map(it -> drain.withDefects(it, new Request.DrainHosts(host, Optional.empty())))
-                .or(() -> isForced ? Optional.empty() : drain.failedChecks())
+                .or(() -> isForced ? Optional.empty() : drain.precheckRefusal())
                 .or(() -> DrainForecast.quorum(drain, host).stream().findFirst());
     }
 
@@ -113,7 +113,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .distinct()
                 .forEach(it -> lines.add(it.sentence()));
         turns.stream().flatMap(it -> it.drain().postCopyWarnings()).distinct().forEach(lines::add);
-        var missed = turns.stream().flatMap(it -> it.drain().missedChecks().stream()).toList();
+        var missed = turns.stream().flatMap(it -> it.drain().missedPrechecks().stream()).toList();
         MissedPrecheck.warnings(missed).forEach(it -> lines.add(it.sentence()));
         for (Turn turn : turns)
             turn.drain().overriddenPins().forEach(it -> lines.add(it.describe()));

@@ -23,10 +23,10 @@ final class UsualDurations {
     private record Operation(String resource, TaskName task) {}
 
     private final Map<Operation, Duration> recorded = new HashMap<>();
-    private final Set<String> machines;
+    private final Set<String> vms;
 
     UsualDurations(Schedule plan) {
-        machines = new HashSet<>(plan.explanation().observation().configured().machines());
+        vms = new HashSet<>(plan.explanation().observation().configured().vms());
         for (NodeState node : plan.input().cib().status().nodes())
             node.resources().forEach(this::read);
     }
@@ -45,7 +45,7 @@ final class UsualDurations {
         if (known != null) return known;
         if (task.equals(Task.MIGRATE_TO)) return MIGRATION;
         if (!task.equals(Task.START) && !task.equals(Task.STOP)) return SHORT;
-        if (!machines.contains(resource)) return SERVICE;
+        if (!vms.contains(resource)) return SERVICE;
         return task.equals(Task.START) ? START : STOP;
     }
 }

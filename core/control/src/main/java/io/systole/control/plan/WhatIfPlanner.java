@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 /// Simulates all transitions that a [WhatIf] leads to, and builds its [PlanReport].
 final class WhatIfPlanner {
     private final Snapshot before;
-    private final WhatIf what;
+    private final WhatIf whatIf;
     private final List<Request> accepted = new ArrayList<>();
     private final List<Blocker> refused = new ArrayList<>();
     private final List<String> objections = new ArrayList<>();
@@ -61,11 +61,11 @@ final class WhatIfPlanner {
     private Duration now = Duration.ZERO;
     private boolean isPlannedOutage;
 
-    WhatIfPlanner(Snapshot before, WhatIf what) {
+    WhatIfPlanner(Snapshot before, WhatIf whatIf) {
         this.before = before;
-        this.what = what;
-        this.single = before.cib().resources().single();
-        for (Request request : what.requests()) {
+        this.whatIf = whatIf;
+        this.single = before.cib().resources().unclonedPrimitives();
+        for (Request request : whatIf.requests()) {
             Optional<String> objection =
                     request.objection(before.document())
                             .filter(_ -> request instanceof ResourceRequest);
@@ -96,13 +96,13 @@ final class WhatIfPlanner {
     }
 
     PlanReport make() {
-        var possible = new WhatIf(accepted, what.lost(), what.failedMigrations());
+        var possible = new WhatIf(accepted, whatIf.lost(), whatIf.failedMigrations());
         Snapshot cluster = possible.in(before);
-        boolean isChange = !CibValues.isSame(before.document(), cluster.document());
+        boolean isChange = !CibValues.hasSameConfiguration(before.document(), cluster.document());
         Schedule schedule = cluster.schedule();
         var first = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
         // TransitionForecast won't do: migrations fail, time passes and requests end on the way.
-        for (int round = 0; round < TransitionForecast.MOST_TRANSITIONS; round++) {
+        for (int round = 0; round < TransitionForecast.MAX_TRANSITIONS; round++) {
             Optional<Instant> retry = schedule.nextRetry().filter(_ -> isAnyToRetry());
             if (schedule.graph().hasWork()) {
                 Set<String> failing = yetToFail();
@@ -147,10 +147,10 @@ final class WhatIfPlanner {
                 accepted.stream().anyMatch(RestoreConfiguration.class::isInstance)
                         ? ConfigurationDifference.between(before.document(), first.changed())
                         : List.of(),
-                what.requests().isEmpty()
+                whatIf.requests().isEmpty()
                         ? Optional.empty()
                         : Optional.of(
-                                what.requests().stream()
+                                whatIf.requests().stream()
                                         .map(Request::command)
                                         .collect(Collectors.joining(" && "))),
                 ClusterStatus.of(cluster, view, Map.of()));
@@ -161,7 +161,7 @@ final class WhatIfPlanner {
         var refusals = new ArrayList<>(refused.stream().map(Blocker::reason).toList());
         Snapshot cluster = before;
         for (Request request : accepted)
-            if (!request.isChecked() && !isMove(request)) {
+            if (!request.needsPrechecks() && !isMove(request)) {
                 var plan = ChangePlan.of(cluster, request);
                 plan.refusal(request, false).ifPresent(refusals::add);
                 cluster = plan.after();
@@ -185,7 +185,7 @@ final class WhatIfPlanner {
     }
 
     private Set<String> yetToFail() {
-        var failing = new HashSet<>(what.failedMigrations());
+        var failing = new HashSet<>(whatIf.failedMigrations());
         for (PlannedStep step : steps) if (step.fails()) failing.remove(step.vm());
         return failing;
     }
@@ -229,13 +229,13 @@ final class WhatIfPlanner {
     private AdvisedImpact impact(Schedule schedule, Snapshot cluster) {
         boolean isFirst = now.isZero() && steps.isEmpty();
         ImpactReport impact =
-                isFirst && !what.lost().isEmpty()
+                isFirst && !whatIf.lost().isEmpty()
                         ? LossSimulation.impact(schedule, before.observe())
                         : schedule.impact();
         var stopped = accepted.stream().flatMap(it -> it.stopped().stream()).toList();
         for (String resource : stopped) impact = RequestedStop.of(cluster, resource, impact);
         return stopped.isEmpty()
-                ? AdvisedImpact.of(impact, () -> Advisor.of(before.schedule()).supposing(schedule))
+                ? AdvisedImpact.of(impact, () -> Advisor.of(before.schedule()).forWhatIf(schedule))
                 : AdvisedImpact.withoutFixes(impact);
     }
 

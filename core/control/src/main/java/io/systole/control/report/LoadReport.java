@@ -69,7 +69,7 @@ public record LoadReport(
 
     /// Returns whether this report is so recent, and so close to the newer one of the same host, that the newer need not be
     /// published.
-    public boolean standsFor(LoadReport newer) {
+    public boolean canSubstituteFor(LoadReport newer) {
         if (Duration.between(at, newer.at).abs().compareTo(RENEWAL_AGE) > 0
                 || newer.minutes < minutes
                 || !capacity.equals(newer.capacity)

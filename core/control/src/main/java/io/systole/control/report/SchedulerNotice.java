@@ -34,7 +34,7 @@ public record SchedulerNotice(Kind kind, String detail) {
                         .flatMap(status -> status.children("node_state"))
                         .filter(state -> state.id().equals(document.attribute("dc-uuid", "")))
                         .flatMap(state -> state.children("transient_attributes"))
-                        .flatMap(Element::everything)
+                        .flatMap(Element::selfAndDescendants)
                         .toList();
         var notices = new ArrayList<SchedulerNotice>();
         for (Kind kind : Kind.values())

@@ -143,9 +143,9 @@ public record AddVms(
     }
 
     @Override
-    public Element because(Element document, String reason) {
+    public Element withReason(Element document, String reason) {
         Element changed = document;
-        for (NewVm vm : vms) changed = ResourceSettings.because(changed, vm.id(), reason);
+        for (NewVm vm : vms) changed = ResourceSettings.withReason(changed, vm.id(), reason);
         return changed;
     }
 

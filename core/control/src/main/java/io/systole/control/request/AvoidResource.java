@@ -16,10 +16,10 @@ public record AvoidResource(String resource, NodeName host, Optional<Instant> un
         implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {
-        return wish().in(ResourceSettings.withoutReason(document, resource), resource);
+        return pin().in(ResourceSettings.withoutReason(document, resource), resource);
     }
 
-    private PlacementPin wish() {
+    private PlacementPin pin() {
         return new PlacementPin(PlacementPin.Kind.AVOID, host, until);
     }
 
@@ -34,10 +34,10 @@ public record AvoidResource(String resource, NodeName host, Optional<Instant> un
         return ActiveOnHost.hosts(view.document(), resource).contains(host)
                 ? new Progress.Blocked(
                         "%s, but still runs there. `systole why %s` explains why."
-                                .formatted(wish().describe(resource), resource))
+                                .formatted(pin().describe(resource), resource))
                 : new Progress.Done(
                         "%s. To end it: systole unpin %s"
-                                .formatted(wish().describe(resource), resource));
+                                .formatted(pin().describe(resource), resource));
     }
 
     @Override
@@ -47,7 +47,7 @@ public record AvoidResource(String resource, NodeName host, Optional<Instant> un
     }
 
     @Override
-    public String meanwhile() {
+    public String continuationMessage() {
         return "%s will leave %s when it can. `systole unpin %s` ends it."
                 .formatted(resource, host, resource);
     }

@@ -180,7 +180,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
     }
 
     @Override
-    public String meanwhile() {
+    public String continuationMessage() {
         return "systoled on its host aborts the migration. `systole status` shows where %s runs."
                 .formatted(resource);
     }

@@ -27,7 +27,7 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.explain.WhyNot;
 import io.systole.scheduler.migrationhistory.MigrationState;
-import io.systole.scheduler.migrationhistory.Transfer;
+import io.systole.scheduler.migrationhistory.TransferMode;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.outage.HeldResource;
@@ -75,7 +75,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 of(
                         before,
                         request,
-                        reason.map(it -> request.because(requested, it)).orElse(requested));
+                        reason.map(it -> request.withReason(requested, it)).orElse(requested));
         if (!isForced) return plan;
         // The problems that the prechecks have just found are about to become host facts.
         List<MigrationProblem> defects =
@@ -166,7 +166,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         if (!impact.stays().isEmpty() || !blockingDoubts().isEmpty()) return Verdict.BLOCKED;
         if (!outages().isEmpty()) return Verdict.OUTAGE;
         boolean isNothing =
-                CibValues.isSame(before.document(), changed)
+                CibValues.hasSameConfiguration(before.document(), changed)
                         && impact.live().isEmpty()
                         && impact.leaving().isEmpty();
         return isNothing ? Verdict.NOTHING : Verdict.LIVE;
@@ -251,7 +251,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// Returns the prechecks that are missing for the live migrations of this plan.
-    public List<MissedPrecheck> missedChecks() {
+    public List<MissedPrecheck> missedPrechecks() {
         List<MissedPrecheck> missed = before.reports().prechecks().missed();
         if (missed.isEmpty()) return missed;
         Set<String> vms = PrecheckPolicy.vms(before.cib());
@@ -275,7 +275,10 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return request.refusal(this)
                 .map(it ->
                         request instanceof Request.DrainHosts drain ? withDefects(it, drain) : it)
-                .or(() -> isForced || !request.isChecked() ? Optional.empty() : failedChecks())
+                .or(() ->
+                        isForced || !request.needsPrechecks()
+                                ? Optional.empty()
+                                : precheckRefusal())
                 .or(() -> isForced ? Optional.empty() : new GuestLosses(this).ofData());
     }
 
@@ -286,7 +289,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// Returns the refusal for precheck problems that the scheduler doesn't know: under the policy `pacemaker`, or from an
     /// earlier version of `systoled`.
-    public Optional<String> failedChecks() {
+    public Optional<String> precheckRefusal() {
         return Optional.of(problems().stream().filter(MigrationProblem::blocks).toList())
                 .filter(it -> !it.isEmpty())
                 .map(ChangePlan::refusal)
@@ -310,8 +313,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         warningsBeside(request.defects(this)).forEach(it -> notes.add(it.sentence()));
         postCopyWarnings().forEach(notes::add);
         new GuestLosses(this).warnings().forEach(notes::add);
-        if (request.isChecked())
-            MissedPrecheck.warnings(missedChecks()).forEach(it -> notes.add(it.sentence()));
+        if (request.needsPrechecks())
+            MissedPrecheck.warnings(missedPrechecks()).forEach(it -> notes.add(it.sentence()));
         notes.addAll(request.notes(this));
         return notes;
     }
@@ -330,8 +333,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     public Stream<String> postCopyWarnings() {
         return impact.live().stream()
                 .filter(it ->
-                        Transfer.of(before.observe().parameters(it.resource(), it.from()))
-                                == Transfer.POST_COPY)
+                        TransferMode.of(before.observe().parameters(it.resource(), it.from()))
+                                == TransferMode.POST_COPY)
                 .map(it ->
                         "%s migrates with post-copy: if that fails, it may have to be restarted."
                                 .formatted(it.resource()));
@@ -354,7 +357,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     private Advisor advisor() {
-        return Advisor.of(before.schedule()).supposing(schedule);
+        return Advisor.of(before.schedule()).forWhatIf(schedule);
     }
 
     /// Returns the stopped resources that start, each with its host.
@@ -363,7 +366,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     private static Map<String, NodeName> starts(Schedule plan) {
-        Set<String> single = plan.input().cib().resources().single();
+        Set<String> single = plan.input().cib().resources().unclonedPrimitives();
         var starts = new LinkedHashMap<String, NodeName>();
         for (ResourceChange it : plan.explanation().summary().changes())
             if (it.verb() == ResourceChange.Verb.START

@@ -46,7 +46,7 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
 
     /// On a host without the script each monitor would fail.
     private static Optional<String> withoutScript(Snapshot cluster) {
-        List<NodeName> silent = ServiceCheck.hostsInDoubt(cluster);
+        List<NodeName> silent = ServiceCheck.hostsWithoutReport(cluster);
         return silent.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -98,7 +98,7 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
     }
 
     @Override
-    public String meanwhile() {
+    public String continuationMessage() {
         return "The cluster has the change. `systole status` shows a VM whose check fails.";
     }
 }

@@ -16,7 +16,7 @@ public sealed interface DependencyRequest extends Request permits Depend, Separa
     Optional<String> obstacle(DependencyGraph graph);
 
     static DependencyGraph graph(Element document) {
-        return new DependencyGraph(CibReader.understand(document));
+        return new DependencyGraph(CibReader.fromTree(document));
     }
 
     /// Returns the obstacle for a constraint that also applies to other resources, by sets or tags.
@@ -32,12 +32,12 @@ public sealed interface DependencyRequest extends Request permits Depend, Separa
 
     /// Stores the reason in a cluster option. In a resource it would replace the reason for a pin or a stop.
     @Override
-    default Element because(Element document, String reason) {
+    default Element withReason(Element document, String reason) {
         return CibValues.withOption(document, CibValues.REASON, reason);
     }
 
     @Override
-    default String meanwhile() {
+    default String continuationMessage() {
         return "The constraints have been changed. `systole status` shows what follows from it.";
     }
 }

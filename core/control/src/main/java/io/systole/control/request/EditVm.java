@@ -61,8 +61,8 @@ public record EditVm(
     }
 
     @Override
-    public Element because(Element document, String reason) {
-        return ResourceSettings.because(document, vm, reason);
+    public Element withReason(Element document, String reason) {
+        return ResourceSettings.withReason(document, vm, reason);
     }
 
     @Override

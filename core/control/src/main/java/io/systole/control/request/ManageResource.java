@@ -40,7 +40,7 @@ public record ManageResource(String resource, boolean isManaged) implements Reso
     }
 
     @Override
-    public String meanwhile() {
+    public String continuationMessage() {
         return (isManaged
                         ? "The cluster manages %s again."
                         : "%s is unmanaged: the cluster only observes it.")

@@ -19,10 +19,10 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
         implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {
-        return wish().in(ResourceSettings.withoutReason(document, resource), resource);
+        return pin().in(ResourceSettings.withoutReason(document, resource), resource);
     }
 
-    private PlacementPin wish() {
+    private PlacementPin pin() {
         return new PlacementPin(PlacementPin.Kind.PIN, host, until);
     }
 
@@ -41,10 +41,10 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
         return ActiveOnHost.hosts(view.document(), resource).contains(host)
                 ? new Progress.Done(
                         "%s, and runs there. To end it: systole unpin %s"
-                                .formatted(wish().describe(resource), resource))
+                                .formatted(pin().describe(resource), resource))
                 : new Progress.Blocked(
                         "%s, but does not run there. `systole why-not %s %s` shows the reason."
-                                .formatted(wish().describe(resource), resource, host));
+                                .formatted(pin().describe(resource), resource, host));
     }
 
     private boolean runs(ClusterView view) {
@@ -62,7 +62,7 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
     }
 
     @Override
-    public String meanwhile() {
+    public String continuationMessage() {
         return "%s will go to %s when it can. `systole unpin %s` ends it."
                 .formatted(resource, host, resource);
     }

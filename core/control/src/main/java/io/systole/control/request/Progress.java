@@ -20,7 +20,7 @@ public sealed interface Progress {
 
     /// Returns the progress while a part of the resource is in doubt, otherwise empty.
     static Optional<Progress> ofDoubt(ClusterView view, String resource) {
-        for (UncertainVm doubt : view.doubts(resource)) {
+        for (UncertainVm doubt : view.uncertainVms(resource)) {
             if (doubt.endsByItself()) return Optional.of(new UnderWay(doubt.describe()));
             if (view.isSettled(resource)) return Optional.of(new Blocked(doubt.describe()));
         }

@@ -55,7 +55,7 @@ public record RelocateResource(String resource, NodeName target) implements Reso
     }
 
     @Override
-    public String meanwhile() {
+    public String continuationMessage() {
         return "%s will be started on %s, at the latest after some minutes. `systole status` shows the progress."
                 .formatted(resource, target);
     }

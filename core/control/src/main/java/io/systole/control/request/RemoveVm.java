@@ -73,7 +73,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
     }
 
     @Override
-    public Element because(Element document, String reason) {
+    public Element withReason(Element document, String reason) {
         return CibValues.withOption(document, CibValues.REASON, reason);
     }
 

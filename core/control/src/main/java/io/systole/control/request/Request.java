@@ -64,7 +64,7 @@ public sealed interface Request
     }
 
     /// Records the operator's reason in the changed CIB.
-    Element because(Element document, String reason);
+    Element withReason(Element document, String reason);
 
     /// Returns a sentence if there is nothing to change, for example because the host is drained already.
     Optional<String> objection(Element document);
@@ -97,7 +97,7 @@ public sealed interface Request
     }
 
     /// Whether the hosts run prechecks for the request's migrations.
-    default boolean isChecked() {
+    default boolean needsPrechecks() {
         return this instanceof DrainHosts
                 || this instanceof UndrainHosts
                 || this instanceof MigrateResource;
@@ -105,7 +105,7 @@ public sealed interface Request
 
     /// Whether the hosts must inspect their guests first. Before a stop, that finds a disk snapshot of the last second.
     default boolean needsCurrentReports() {
-        return isChecked() || stopped().isPresent();
+        return needsPrechecks() || stopped().isPresent();
     }
 
     /// Returns the resource that the request stops, permanently or for a restart.
@@ -122,7 +122,7 @@ public sealed interface Request
     Progress progress(ClusterView view);
 
     /// Returns a message about what continues in the cluster if the command ends early.
-    String meanwhile();
+    String continuationMessage();
 
     /// Returns the command line that makes this request.
     String command();
@@ -131,9 +131,9 @@ public sealed interface Request
         return new DrainHosts(List.of(host), Optional.empty());
     }
 
-    private static Element because(Element document, List<NodeName> hosts, String reason) {
+    private static Element withReason(Element document, List<NodeName> hosts, String reason) {
         Element changed = document;
-        for (NodeName host : hosts) changed = Drain.because(changed, host, reason);
+        for (NodeName host : hosts) changed = Drain.withReason(changed, host, reason);
         return changed;
     }
 
@@ -210,14 +210,14 @@ public sealed interface Request
                         Drain.isOn(document, host)
                                 ? Drain.withoutCancelled(changed, host)
                                 : Drain.begin(changed, host, now);
-                if (reason.isPresent()) changed = Drain.because(changed, host, reason.get());
+                if (reason.isPresent()) changed = Drain.withReason(changed, host, reason.get());
             }
             return changed;
         }
 
         @Override
-        public Element because(Element document, String why) {
-            return Request.because(document, hosts, why);
+        public Element withReason(Element document, String why) {
+            return Request.withReason(document, hosts, why);
         }
 
         @Override
@@ -244,7 +244,7 @@ public sealed interface Request
         }
 
         @Override
-        public String meanwhile() {
+        public String continuationMessage() {
             return "The drain continues. `systole status` shows the progress, `systole undrain %s` ends it."
                     .formatted(names(hosts, " "));
         }
@@ -266,15 +266,15 @@ public sealed interface Request
                 if (!Drain.isOn(changed, host)) continue;
                 boolean isCurrent = MaintenanceRun.current(changed).equals(Optional.of(host));
                 if (isCurrent) changed = MaintenanceRun.undrained(cluster.with(changed), host);
-                else if (isAlone) changed = Drain.endAlone(changed, host);
+                else if (isAlone) changed = Drain.endWithoutReturn(changed, host);
                 else changed = Drain.end(changed, host, cluster.now());
             }
             return changed;
         }
 
         @Override
-        public Element because(Element document, String why) {
-            return Request.because(document, hosts, why);
+        public Element withReason(Element document, String why) {
+            return Request.withReason(document, hosts, why);
         }
 
         @Override
@@ -334,7 +334,7 @@ public sealed interface Request
             for (NodeName host : hosts)
                 if (view.isSettled() && view.host(host) instanceof HostState.Refilling(var missing))
                     for (String resource : missing)
-                        for (UncertainVm doubt : view.doubts(resource))
+                        for (UncertainVm doubt : view.uncertainVms(resource))
                             if (!doubt.endsByItself())
                                 return new Progress.Blocked(
                                         "%s is back in service. %s"
@@ -367,7 +367,7 @@ public sealed interface Request
         }
 
         @Override
-        public String meanwhile() {
+        public String continuationMessage() {
             return isAlone
                     ? "The VMs stay where they are. `systole status` shows the hosts."
                     : "The VMs continue to move back. `systole status` shows the progress.";
@@ -513,7 +513,7 @@ public sealed interface Request
         }
 
         @Override
-        public String meanwhile() {
+        public String continuationMessage() {
             return "The migration continues. `systole status` shows the progress.";
         }
     }

@@ -19,7 +19,7 @@ public sealed interface ResourceRequest extends Request
     String resource();
 
     @Override
-    default Element because(Element document, String reason) {
-        return ResourceSettings.because(document, resource(), reason);
+    default Element withReason(Element document, String reason) {
+        return ResourceSettings.withReason(document, resource(), reason);
     }
 }

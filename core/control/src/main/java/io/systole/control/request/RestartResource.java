@@ -62,7 +62,7 @@ public record RestartResource(String resource) implements ResourceRequest {
     }
 
     @Override
-    public String meanwhile() {
+    public String continuationMessage() {
         return "%s will be started again, at the latest after some minutes. `systole status` shows the progress."
                 .formatted(resource);
     }

@@ -19,20 +19,21 @@ public record RestoreConfiguration(String number, Element earlier, Element seen)
     }
 
     @Override
-    public Element because(Element document, String reason) {
+    public Element withReason(Element document, String reason) {
         return CibValues.withOption(document, CibValues.REASON, reason);
     }
 
     @Override
     public Optional<String> objection(Element document) {
-        return CibValues.isSame(document, EarlierConfiguration.restored(document, earlier))
+        return CibValues.hasSameConfiguration(
+                        document, EarlierConfiguration.restored(document, earlier))
                 ? Optional.of("The configuration is that of %s already.".formatted(number))
                 : Optional.empty();
     }
 
     @Override
     public Optional<String> refusal(ChangePlan plan) {
-        return CibValues.isSame(plan.before().document(), seen)
+        return CibValues.hasSameConfiguration(plan.before().document(), seen)
                 ? Optional.empty()
                 : Optional.of("The configuration has changed since this was shown.");
     }
@@ -50,7 +51,7 @@ public record RestoreConfiguration(String number, Element earlier, Element seen)
     }
 
     @Override
-    public String meanwhile() {
+    public String continuationMessage() {
         return "The configuration has been changed. `systole status` shows what follows from it.";
     }
 }

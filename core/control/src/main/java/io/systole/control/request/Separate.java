@@ -53,7 +53,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
     }
 
     /// Returns an error message if too few or too many resources are named.
-    public Optional<String> misuse() {
+    public Optional<String> validationError() {
         return resources.size() < 2 || resources.size() > MOST
                 ? Optional.of("Name between 2 and %d different VMs.".formatted(MOST))
                 : Optional.empty();

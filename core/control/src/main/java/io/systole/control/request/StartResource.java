@@ -50,7 +50,7 @@ public record StartResource(String resource) implements ResourceRequest {
     }
 
     @Override
-    public String meanwhile() {
+    public String continuationMessage() {
         return "The start continues. `systole status` shows the progress.";
     }
 }

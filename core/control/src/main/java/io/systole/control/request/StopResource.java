@@ -57,7 +57,7 @@ public record StopResource(String resource) implements ResourceRequest {
     }
 
     @Override
-    public String meanwhile() {
+    public String continuationMessage() {
         return "The stop continues. `systole status` shows the progress.";
     }
 }

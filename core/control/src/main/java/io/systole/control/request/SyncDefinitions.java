@@ -42,7 +42,7 @@ public record SyncDefinitions(
     }
 
     @Override
-    public Element because(Element document, String reason) {
+    public Element withReason(Element document, String reason) {
         return resources.isEmpty()
                 ? document
                 : CibValues.withOption(document, CibValues.REASON, reason);

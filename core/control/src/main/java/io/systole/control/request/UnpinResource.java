@@ -35,7 +35,7 @@ public record UnpinResource(String resource) implements ResourceRequest {
     }
 
     @Override
-    public String meanwhile() {
+    public String continuationMessage() {
         return "%s may move now. `systole status` shows the progress.".formatted(resource);
     }
 }

@@ -9,7 +9,7 @@ public sealed interface VmRequest extends Request
     List<String> resources();
 
     @Override
-    default String meanwhile() {
+    default String continuationMessage() {
         return "`systole status` shows the result.";
     }
 }

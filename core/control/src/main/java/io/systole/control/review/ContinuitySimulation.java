@@ -35,7 +35,7 @@ final class ContinuitySimulation {
         Result result =
                 results.computeIfAbsent(
                         origin.trigger() == InterruptionTrigger.DEFINITION_CHANGED,
-                        keeps -> play(keeps ? keepingOnChange() : input.cib()));
+                        keeps -> simulate(keeps ? keepingOnChange() : input.cib()));
         if (result.interrupted().contains(resource)) return ContinuityOutcome.SAME;
         var assumption =
                 assumption(origin.trigger())
@@ -57,7 +57,7 @@ final class ContinuitySimulation {
         };
     }
 
-    private Result play(Cib cib) {
+    private Result simulate(Cib cib) {
         var interrupted = new HashSet<String>();
         var forecast = new TransitionForecast(input.with(cib).schedule());
         for (Schedule plan : forecast)
@@ -65,7 +65,7 @@ final class ContinuitySimulation {
                     .outages()
                     .forEach(it -> interrupted.add(InstanceName.base(it.resource())));
         var held = new HashSet<String>();
-        forecast.last().stays().forEach(it -> held.add(it.resource()));
+        forecast.last().heldResources().forEach(it -> held.add(it.resource()));
         return new Result(interrupted, held);
     }
 
@@ -73,7 +73,7 @@ final class ContinuitySimulation {
         Element block =
                 TreeEdit.pair(
                         Element.of("meta_attributes", "id", "systole-review"), "on-change", "keep");
-        return CibReader.understand(
+        return CibReader.fromTree(
                 input.cib()
                         .root()
                         .changingChild(

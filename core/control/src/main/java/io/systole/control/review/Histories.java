@@ -24,7 +24,7 @@ final class Histories {
 
     private static final Comparator<PastOperation> OLDEST_FIRST =
             Comparator.comparing(PastOperation::isPending)
-                    .thenComparingLong(PastOperation::call)
+                    .thenComparingLong(PastOperation::callId)
                     .thenComparing(PastOperation::began);
 
     private final OperationHistories histories;
@@ -60,7 +60,7 @@ final class Histories {
     Optional<NodeName> reachedTarget(String resource) {
         return members.stream()
                 .flatMap(host -> latest(resource, host).stream())
-                .filter(it -> it.is(Task.MIGRATE_TO) && it.hasWorked())
+                .filter(it -> it.is(Task.MIGRATE_TO) && it.hasSucceeded())
                 .map(PastOperation::target)
                 .findFirst();
     }
@@ -68,7 +68,7 @@ final class Histories {
     /// Returns the target of a successful `migrate_to` from this host, if the target's last record is an earlier stop.
     Optional<NodeName> staleTarget(String resource, NodeName source) {
         return latest(resource, source)
-                .filter(it -> it.is(Task.MIGRATE_TO) && it.hasWorked())
+                .filter(it -> it.is(Task.MIGRATE_TO) && it.hasSucceeded())
                 .flatMap(departure ->
                         latest(resource, departure.target())
                                 .filter(it ->
@@ -87,10 +87,10 @@ final class Histories {
         if (operation.is(Task.MONITOR) && !operation.isRecurring() && operation.saysAbsent())
             return Presence.STOPPED;
         return switch (operation.task()) {
-            case Task.STOP -> operation.hasWorked() ? Presence.STOPPED : Presence.IN_DOUBT;
-            case Task.START -> operation.hasWorked() ? Presence.RUNS : Presence.STOPPED;
+            case Task.STOP -> operation.hasSucceeded() ? Presence.STOPPED : Presence.IN_DOUBT;
+            case Task.START -> operation.hasSucceeded() ? Presence.RUNS : Presence.STOPPED;
             case Task.MIGRATE_TO -> Presence.IN_DOUBT;
-            default -> operation.hasWorked() ? Presence.RUNS : Presence.IN_DOUBT;
+            default -> operation.hasSucceeded() ? Presence.RUNS : Presence.IN_DOUBT;
         };
     }
 }

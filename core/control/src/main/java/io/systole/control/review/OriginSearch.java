@@ -91,7 +91,7 @@ record OriginSearch(
                     ? InterruptionTrigger.HOST_FENCED
                     : InterruptionTrigger.HOST_LOST;
         if (cause == InterruptionCause.NO_QUORUM) return InterruptionTrigger.NO_QUORUM;
-        if (!cause.isAskedFor() && hasUnfinishedMigration(resource))
+        if (!cause.isRequested() && hasUnfinishedMigration(resource))
             return InterruptionTrigger.MIGRATION_CUT_SHORT;
         return switch (cause) {
             case FAILED -> InterruptionTrigger.OPERATION_FAILED;

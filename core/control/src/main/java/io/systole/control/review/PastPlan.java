@@ -30,14 +30,14 @@ final class PastPlan {
     /// The text that `crm_report` writes in place of a secret.
     private static final String MASK = "****";
 
-    private record Made(Schedule schedule, ImpactReport impact, ContinuitySimulation trial) {}
+    private record Decision(Schedule schedule, ImpactReport impact, ContinuitySimulation trial) {}
 
     private final SavedInput input;
     private final Histories histories;
     private final Map<String, InterruptionAssessment> down;
     private final Map<String, InterruptionAssessment> unfinished;
-    private @Nullable Made made;
-    private @Nullable Made underContinuity;
+    private @Nullable Decision made;
+    private @Nullable Decision underContinuity;
 
     PastPlan(SavedInput first) {
         this(first, new Histories(first.document()), Map.of(), Map.of());
@@ -65,7 +65,7 @@ final class PastPlan {
         if (made != null && begun.contains(input.name()))
             for (Outage outage : made.impact().outages())
                 if (!downThen.containsKey(outage.resource()))
-                    rest.put(outage.resource(), diagnosis(made, outage));
+                    rest.put(outage.resource(), assessment(made, outage));
         rest.entrySet()
                 .removeIf(it ->
                         downThen.containsKey(it.getKey())
@@ -78,25 +78,25 @@ final class PastPlan {
     }
 
     /// Returns the assessment if the plan interrupts the resource.
-    Optional<InterruptionAssessment> diagnosis(String resource) {
+    Optional<InterruptionAssessment> assessment(String resource) {
         return underOwnPolicy()
-                .flatMap(it -> diagnosis(it, resource))
-                .or(() -> diagnosis(made(), resource));
+                .flatMap(it -> assessment(it, resource))
+                .or(() -> assessment(made(), resource));
     }
 
-    private Optional<InterruptionAssessment> diagnosis(Made plan, String resource) {
+    private Optional<InterruptionAssessment> assessment(Decision plan, String resource) {
         return plan.impact().outages().stream()
                 .filter(it -> it.resource().equals(resource))
                 .findFirst()
-                .map(it -> diagnosis(plan, it));
+                .map(it -> assessment(plan, it));
     }
 
     /// Whether the input names `continuity`, and that policy does not interrupt the resource.
     boolean sparesUnderOwnPolicy(String resource) {
-        return underOwnPolicy().filter(it -> diagnosis(it, resource).isEmpty()).isPresent();
+        return underOwnPolicy().filter(it -> assessment(it, resource).isEmpty()).isPresent();
     }
 
-    private Optional<Made> underOwnPolicy() {
+    private Optional<Decision> underOwnPolicy() {
         var original = made().schedule().input();
         if (underContinuity == null
                 && Scheduler.policyOf(original.cib(), input.at())
@@ -108,7 +108,7 @@ final class PastPlan {
                                     Policy.CONTINUITY,
                                     original.isLive())
                             .schedule();
-            underContinuity = new Made(schedule, schedule.impact(), made().trial());
+            underContinuity = new Decision(schedule, schedule.impact(), made().trial());
         }
         return Optional.ofNullable(underContinuity);
     }
@@ -167,7 +167,7 @@ final class PastPlan {
         return underOwnPolicy().filter(it -> !it.schedule().graph().hasWork()).isPresent();
     }
 
-    private InterruptionAssessment diagnosis(Made plan, Outage outage) {
+    private InterruptionAssessment assessment(Decision plan, Outage outage) {
         Explanation explanation = plan.schedule().explanation();
         InterruptionOrigin origin =
                 new OriginSearch(input, explanation, plan.impact(), histories, down).of(outage);
@@ -228,22 +228,22 @@ final class PastPlan {
         return made().schedule().explanation();
     }
 
-    private Made made() {
+    private Decision made() {
         if (made == null) {
             boolean isMasked =
                     input.document()
                             .children("configuration")
-                            .flatMap(Element::everything)
+                            .flatMap(Element::selfAndDescendants)
                             .anyMatch(it -> it.attribute("value", "").startsWith(MASK));
             var schedule =
                     new Schedule.Input(
-                                    CibReader.understand(input.document()),
+                                    CibReader.fromTree(input.document()),
                                     input.at(),
                                     Policy.PACEMAKER,
                                     !isMasked)
                             .schedule();
             made =
-                    new Made(
+                    new Decision(
                             schedule,
                             schedule.impact(),
                             new ContinuitySimulation(schedule.input()));

@@ -164,13 +164,13 @@ final class ResourceTracker {
     private Down stopped(Step step, NodeName host) {
         var stop =
                 step.news(resource, Task.STOP)
-                        .filter(it -> it.host().equals(host) && it.hasWorked())
+                        .filter(it -> it.host().equals(host) && it.hasSucceeded())
                         .findFirst()
                         .map(PastOperation::began);
         // Under continuity the probe after a failed migration has found a guest that had died.
         var planned =
                 step.plan()
-                        .diagnosis(resource)
+                        .assessment(resource)
                         .filter(_ ->
                                 !isOnlyProbed(step, host)
                                         || !step.plan().sparesUnderOwnPolicy(resource));
@@ -221,7 +221,7 @@ final class ResourceTracker {
     }
 
     private Optional<PastInterruption> planned(PastPlan plan, NodeName host) {
-        return plan.diagnosis(resource)
+        return plan.assessment(resource)
                 .filter(_ -> !plan.restsUnderOwnPolicy())
                 .map(it -> sincePlan(plan, host, it));
     }
@@ -261,12 +261,12 @@ final class ResourceTracker {
     }
 
     private Optional<PastOperation> start(Step step) {
-        return step.news(resource, Task.START).filter(PastOperation::hasWorked).findFirst();
+        return step.news(resource, Task.START).filter(PastOperation::hasSucceeded).findFirst();
     }
 
     private Optional<PastOperation> arrival(Step step) {
         return step.news(resource, Task.MIGRATE_FROM)
-                .filter(PastOperation::hasWorked)
+                .filter(PastOperation::hasSucceeded)
                 .reduce((_, later) -> later);
     }
 }

@@ -3,7 +3,7 @@ package io.systole.control.review;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.edit.CibValues;
-import io.systole.control.history.NewOperations;
+import io.systole.control.history.NewOperationFinder;
 import io.systole.control.history.PastOperation;
 import io.systole.model.NaturalOrder;
 import java.time.Instant;
@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 
 /// Builds a [Review] from saved inputs, which are added one by one, the oldest first. It keeps only the latest of them in memory.
 public final class ReviewBuilder {
-    private final NewOperations operations = new NewOperations();
-    private final Map<String, ResourceTracker> trails = new TreeMap<>(NaturalOrder.INSTANCE);
+    private final NewOperationFinder operations = new NewOperationFinder();
+    private final Map<String, ResourceTracker> trackers = new TreeMap<>(NaturalOrder.INSTANCE);
     private final List<PastInterruption> ended = new ArrayList<>();
     private final Instant from;
     private PastPlan last;
@@ -43,14 +43,14 @@ public final class ReviewBuilder {
     public Review end(Optional<SavedInput> later) {
         later.ifPresent(it -> follow(it, false));
         var all = new ArrayList<>(ended);
-        trails.values()
+        trackers.values()
                 .forEach(tracker ->
                         tracker.open().or(() -> tracker.plannedBy(last)).ifPresent(all::add));
         all.sort(
                 Comparator.comparing(PastInterruption::began)
                         .thenComparing(PastInterruption::resource, NaturalOrder.INSTANCE));
         var resources =
-                trails.entrySet().stream()
+                trackers.entrySet().stream()
                         .filter(it -> it.getValue().hasRun())
                         .map(Map.Entry::getKey)
                         .toList();
@@ -58,7 +58,7 @@ public final class ReviewBuilder {
     }
 
     private void follow(SavedInput input, boolean isAfterGap) {
-        if (!CibValues.isSame(last.input().document(), input.document()))
+        if (!CibValues.hasSameConfiguration(last.input().document(), input.document()))
             addResources(input.document());
         var histories = new Histories(input.document());
         var step =
@@ -74,7 +74,7 @@ public final class ReviewBuilder {
                                                 TreeMap::new,
                                                 Collectors.toList())));
         var down = new HashMap<String, InterruptionAssessment>();
-        trails.forEach((resource, tracker) -> {
+        trackers.forEach((resource, tracker) -> {
             tracker.follow(step);
             tracker.open().ifPresent(it -> down.put(resource, it.diagnosis()));
         });
@@ -83,9 +83,9 @@ public final class ReviewBuilder {
 
     private void addResources(Element document) {
         for (String resource :
-                CibReader.understand(CibValues.withStatus(document, Element.of("status")))
+                CibReader.fromTree(CibValues.withStatus(document, Element.of("status")))
                         .resources()
-                        .single())
-            trails.computeIfAbsent(resource, _ -> new ResourceTracker(resource, ended::add));
+                        .unclonedPrimitives())
+            trackers.computeIfAbsent(resource, _ -> new ResourceTracker(resource, ended::add));
     }
 }

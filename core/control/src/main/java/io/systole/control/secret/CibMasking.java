@@ -43,7 +43,7 @@ public final class CibMasking {
         if (masked == document) return document;
         var digests =
                 ReplacedDigests.between(
-                        CibReader.understand(document), CibReader.understand(masked), now);
+                        CibReader.fromTree(document), CibReader.fromTree(masked), now);
         return TreeEdit.existingChild(
                 masked, child -> child.is("status"), status -> status(status, digests, secrets));
     }

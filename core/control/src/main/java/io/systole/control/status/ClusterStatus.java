@@ -91,7 +91,7 @@ public record ClusterStatus(
                 CibVersion.of(document).toString(),
                 snapshot.now(),
                 CibValues.option(document, "cluster-name").orElse(""),
-                CibValues.coordinator(document),
+                CibValues.dc(document),
                 snapshot.cib().hasQuorum(),
                 view.isSettled(),
                 snapshot.policy(),
@@ -155,7 +155,7 @@ public record ClusterStatus(
     }
 
     /// Returns the VMs; in a cluster without any, the services.
-    public List<PlacedResource> machines() {
-        return resources.stream().filter(PlacedResource::isMachine).toList();
+    public List<PlacedResource> vms() {
+        return resources.stream().filter(PlacedResource::isVm).toList();
     }
 }

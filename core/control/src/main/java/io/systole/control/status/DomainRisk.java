@@ -80,7 +80,7 @@ public final class DomainRisk {
     }
 
     /// Whether the reason of the status's protection is only a leftover domain, a stray guest, a VM finding or a failed check.
-    public static boolean isTheOnlyOne(ClusterStatus status) {
+    public static boolean isOnlyRisk(ClusterStatus status) {
         return Stream.of(
                         status.troubles().stream().map(DomainRisk::reason),
                         status.strays().stream().map(it -> it.resource() + " " + it.finding()),

@@ -120,15 +120,15 @@ public record HostFencing(
                 List.copyOf(devices),
                 its.stream().findFirst(),
                 its.stream().filter(PastFencing::isProof).findFirst(),
-                ofDevices(snapshot, host, devices, states, bans)
-                        .or(() -> ofAttempts(host, devices, its)),
+                deviceProblem(snapshot, host, devices, states, bans)
+                        .or(() -> attemptProblem(host, devices, its)),
                 past.whyUnknown()
                         .map("The fencing history can't be read (%s)."::formatted)
                         .or(() -> unknownDevices));
     }
 
     /// One level whose devices all work is enough. Without a topology each device is a level.
-    private static Optional<FencingTrouble> ofDevices(
+    private static Optional<FencingTrouble> deviceProblem(
             Snapshot snapshot,
             NodeName host,
             List<String> devices,
@@ -169,7 +169,7 @@ public record HostFencing(
                         "Enable it",
                         NextStep.checked(() ->
                                 Advisor.of(snapshot.schedule())
-                                        .check(it -> it.meta(device, "target-role", "Started"))));
+                                        .confirm(it -> it.meta(device, "target-role", "Started"))));
         var shortName = new NodeName(host.value().replaceFirst("\\..*", ""));
         String remedy =
                 FenceDevices.reaching(document, shortName).isEmpty()
@@ -196,7 +196,7 @@ public record HostFencing(
                                 "Check the address and password of " + device,
                                 NextStep.checked(() ->
                                         Advisor.of(snapshot.schedule())
-                                                .check(all -> all.cleanUp(device)))));
+                                                .confirm(all -> all.cleanUp(device)))));
     }
 
     private static Optional<FencingTrouble> ban(
@@ -217,7 +217,7 @@ public record HostFencing(
     }
 
     /// Returns the problem if the last attempt has failed. An operator's confirmation says nothing about the devices.
-    private static Optional<FencingTrouble> ofAttempts(
+    private static Optional<FencingTrouble> attemptProblem(
             NodeName host, List<String> devices, List<PastFencing> its) {
         return its.stream()
                 .filter(it -> it.isProof() || !it.worked())

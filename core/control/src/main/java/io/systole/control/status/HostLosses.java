@@ -19,10 +19,10 @@ import java.util.Optional;
 /// Predicts the outcome of losing each host that is online: first by quorum, fencing and memory, then by a [LossSimulation].
 final class HostLosses {
     /// The limit of hosts times resources up to which each host's loss is simulated. Beyond it, only the fullest hosts are.
-    private static final int MOST_TRIED = 2000;
+    private static final int MAX_SIMULATED = 2000;
 
     /// The same limit for an unsettled cluster, whose state changes all the time.
-    private static final int MOST_TRIED_WHILE_BUSY = 500;
+    private static final int MAX_SIMULATED_WHILE_BUSY = 500;
 
     private final Snapshot snapshot;
     private final boolean isSettled;
@@ -52,9 +52,7 @@ final class HostLosses {
         running = resources.stream().filter(it -> !it.hosts().isEmpty()).toList();
         shortages =
                 MemoryShortage.of(
-                        snapshot,
-                        hosts,
-                        resources.stream().filter(PlacedResource::isMachine).toList());
+                        snapshot, hosts, resources.stream().filter(PlacedResource::isVm).toList());
         votes =
                 snapshot.votes()
                         .orElseGet(() ->
@@ -68,7 +66,9 @@ final class HostLosses {
 
     /// Returns the outcomes in the order of the hosts.
     List<HostLoss> all() {
-        int most = (isSettled ? MOST_TRIED : MOST_TRIED_WHILE_BUSY) / Math.max(1, running.size());
+        int most =
+                (isSettled ? MAX_SIMULATED : MAX_SIMULATED_WHILE_BUSY)
+                        / Math.max(1, running.size());
         List<NodeName> simulated =
                 online.stream()
                         .sorted(Comparator.comparingInt(host -> -on(host).size()))
@@ -79,7 +79,7 @@ final class HostLosses {
                         evident(host)
                                 .orElseGet(() ->
                                         simulated.contains(host)
-                                                ? planned(host)
+                                                ? simulate(host)
                                                 : new HostLoss.Untried(host)))
                 .toList();
     }
@@ -132,9 +132,9 @@ final class HostLosses {
                                 .map(it -> new HostLoss.Overfilled(host, it.wanted(), it.free())));
     }
 
-    private HostLoss planned(NodeName host) {
+    private HostLoss simulate(NodeName host) {
         Reach reach =
-                isSettled && running.size() * online.size() <= MOST_TRIED
+                isSettled && running.size() * online.size() <= MAX_SIMULATED
                         ? Reach.UNTIL_AT_REST
                         : Reach.FIRST_TRANSITION;
         var simulation =

@@ -98,7 +98,7 @@ public final class NextStep {
 
     /// Returns the command that undrains the hosts, or only its `--plan` form if `RemedyFilter` rejects it.
     public static NextStep undrain(Snapshot cluster, List<NodeName> hosts) {
-        Optional<Fix> fix = Advisor.of(cluster.schedule()).check(it -> it.undrain(hosts));
+        Optional<Fix> fix = Advisor.of(cluster.schedule()).confirm(it -> it.undrain(hosts));
         return fix.isPresent()
                 ? checked(() -> fix)
                 : line(

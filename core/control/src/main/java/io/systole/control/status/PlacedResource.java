@@ -115,7 +115,7 @@ public record PlacedResource(
         }
     }
 
-    boolean isMachine() {
+    boolean isVm() {
         return kind == Kind.VM;
     }
 }

@@ -45,14 +45,14 @@ import java.util.stream.Stream;
 /// Builds the [PlacedResource] of each primitive for a [ClusterStatus].
 final class PlacedResources {
     private final Element document;
-    private final Map<String, List<PlacementPin>> wishes;
+    private final Map<String, List<PlacementPin>> pins;
     private final Instant now;
     private final Set<NodeName> lost;
     private final Map<String, MigrationProgress> progress;
-    private final Set<String> machines;
+    private final Set<String> vms;
     private final Configuration configuration;
     private final Map<String, List<PrimitiveState>> observed = new HashMap<>();
-    private final Map<String, UnconfirmedFailureState.Open> alarms = new HashMap<>();
+    private final Map<String, UnconfirmedFailureState.Open> unconfirmedFailures = new HashMap<>();
     private final Map<String, FailedCheck> failedChecks = new HashMap<>();
     private final Map<String, ServiceWait> serviceWaits;
     private final ClusterView view;
@@ -72,7 +72,7 @@ final class PlacedResources {
         this.view = view;
         this.document = snapshot.document();
         this.now = snapshot.now();
-        this.wishes = PlacementPin.all(document, now);
+        this.pins = PlacementPin.all(document, now);
         var cib = snapshot.cib();
         this.progress = progress;
         this.lost = lost;
@@ -80,14 +80,14 @@ final class PlacedResources {
                 observation.primitives().stream().anyMatch(it -> it.serviceWait().isPresent())
                         ? snapshot.schedule().serviceWaits()
                         : Map.of();
-        this.machines = new HashSet<>(observation.configured().machines());
+        this.vms = new HashSet<>(observation.configured().vms());
         this.configuration = cib.configuration();
         this.stops = new RequestedStops(cib);
         this.strays = observation.strays();
         this.past = new PastOperations(new OperationHistories(cib.status()));
-        for (UnconfirmedFailureState failure : observation.alarms())
+        for (UnconfirmedFailureState failure : observation.unconfirmedFailures())
             if (failure instanceof UnconfirmedFailureState.Open open)
-                alarms.put(open.resource(), open);
+                unconfirmedFailures.put(open.resource(), open);
         observation.failedChecks().forEach(it -> failedChecks.put(it.resource(), it));
         for (PrimitiveState state : observation.primitives())
             observed.computeIfAbsent(state.id(), _ -> new ArrayList<>()).add(state);
@@ -99,7 +99,7 @@ final class PlacedResources {
         ResourceTree tree = view.snapshot().cib().resources();
         for (ResourceDefinition top : configuration.resources())
             for (PrimitiveDefinition primitive : tree.primitives(top.id()))
-                if (tree.isCloned(top.id())) addCopies(primitive, top.id());
+                if (tree.isCloned(top.id())) addInstances(primitive, top.id());
                 else
                     addSingle(
                             primitive,
@@ -115,7 +115,7 @@ final class PlacedResources {
         Kind kind =
                 primitive.agent().isFenceDevice()
                         ? Kind.FENCE_DEVICE
-                        : machines.contains(id) ? Kind.VM : Kind.SERVICE;
+                        : vms.contains(id) ? Kind.VM : Kind.SERVICE;
         // After a live migration a stop cleans up on the source host.
         List<NodeName> hosts =
                 past.withoutStopping(
@@ -158,7 +158,7 @@ final class PlacedResources {
                         host.flatMap(it -> past.arrival(id, it)),
                         group,
                         migration,
-                        wishes.getOrDefault(group.orElse(id), List.of()),
+                        pins.getOrDefault(group.orElse(id), List.of()),
                         failedCheck
                                 .map(FailedCheck::because)
                                 .or(() -> note(status, state))
@@ -245,7 +245,8 @@ final class PlacedResources {
                     status.nodes().isEmpty() ? "the hosts are being probed" : "its host is lost");
         if (status.migration().isInDoubt() && status.pending().isEmpty())
             return Optional.of("the hosts are being probed for it");
-        if (alarms.containsKey(status.id())) return Optional.of(alarms.get(status.id()).describe());
+        if (unconfirmedFailures.containsKey(status.id()))
+            return Optional.of(unconfirmedFailures.get(status.id()).describe());
         if (status.serviceWait().isPresent())
             return status.serviceWait()
                     .map(it ->
@@ -274,7 +275,7 @@ final class PlacedResources {
                 : Optional.empty();
     }
 
-    private void addCopies(PrimitiveDefinition primitive, String clone) {
+    private void addInstances(PrimitiveDefinition primitive, String clone) {
         List<PrimitiveState> copies = observed.getOrDefault(primitive.id(), List.of());
         List<NodeName> hosts =
                 copies.stream()
@@ -302,8 +303,8 @@ final class PlacedResources {
                         Optional.empty(),
                         Optional.of(clone),
                         Optional.empty(),
-                        wishes.getOrDefault(clone, List.of()),
-                        Optional.ofNullable(alarms.get(primitive.id()))
+                        pins.getOrDefault(clone, List.of()),
+                        Optional.ofNullable(unconfirmedFailures.get(primitive.id()))
                                 .map(UnconfirmedFailureState.Open::describe)
                                 .or(() -> changeNote(copies)),
                         changeNote(copies).isPresent(),

@@ -54,7 +54,7 @@ final class ProtectionAssessor {
         this.hosts = hosts;
         this.resources =
                 resources.stream()
-                        .filter(it -> it.isMachine() || it.kind() == PlacedResource.Kind.SERVICE)
+                        .filter(it -> it.isVm() || it.kind() == PlacedResource.Kind.SERVICE)
                         .toList();
         this.fencing =
                 HostFencing.of(snapshot, observed.primitives(), snapshot.reports().fenceHistory());
@@ -198,11 +198,11 @@ final class ProtectionAssessor {
                                         "Check on both hosts where it runs and repair the cause, then",
                                         NextStep.checked(() ->
                                                 Advisor.of(snapshot.schedule())
-                                                        .check(all -> all.cleanUp(state.id())))));
+                                                        .confirm(all -> all.cleanUp(state.id())))));
         List<String> failed = resources(it -> it.state() == State.FAILED);
         if (!failed.isEmpty())
             return Optional.of(atRisk(subject(failed, "has", "have") + " failed", why(failed)));
-        for (UnconfirmedFailureState failure : observed.alarms())
+        for (UnconfirmedFailureState failure : observed.unconfirmedFailures())
             if (failure instanceof UnconfirmedFailureState.Open open)
                 return Optional.of(
                         atRisk(open.describe(), "`systole status --watch` shows the answer."));
@@ -235,7 +235,7 @@ final class ProtectionAssessor {
                         "To start " + stopped.getFirst(),
                         NextStep.checked(() ->
                                 Advisor.of(snapshot.schedule())
-                                        .check(it ->
+                                        .confirm(it ->
                                                 it.meta(
                                                         stopped.getFirst(),
                                                         "target-role",

@@ -24,13 +24,13 @@ public final class CommandAliases {
     private CommandAliases() {}
 
     /// Returns Systole's name for the command, which may be two words.
-    public static Optional<String> ours(String command) {
+    public static Optional<String> systoleCommand(String command) {
         return Optional.ofNullable(OURS.get(command));
     }
 
     /// Returns the command line with its alias replaced.
     public static List<String> translated(List<String> line) {
-        Optional<String> ours = line.isEmpty() ? Optional.empty() : ours(line.getFirst());
+        Optional<String> ours = line.isEmpty() ? Optional.empty() : systoleCommand(line.getFirst());
         if (ours.isEmpty()) return line;
         var words = new ArrayList<>(List.of(ours.get().split(" ")));
         words.addAll(line.subList(1, line.size()));

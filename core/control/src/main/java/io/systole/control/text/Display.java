@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
 /// @param zone           of the times shown; without one they stay in ISO 8601, as for programs
 public record Display(
         int width, Tool tool, boolean prefersSystole, boolean verbose, Optional<ZoneId> zone) {
-    public static final int USUAL_WIDTH = 100;
-    public static final int LEAST_WIDTH = 60;
+    public static final int DEFAULT_WIDTH = 100;
+    public static final int MIN_WIDTH = 60;
 
     /// The settings for an unknown reader. The commands that they show work on every cluster.
     public static final Display PORTABLE =
-            new Display(USUAL_WIDTH, Tool.PACEMAKER, true, false, Optional.empty());
+            new Display(DEFAULT_WIDTH, Tool.PACEMAKER, true, false, Optional.empty());
 
     private static final Pattern TIME =
             Pattern.compile("(?<=\\b(?:at|until|from|since) )\\d{4}-\\d\\d-\\d\\dT[\\d:.]{8,}Z");
@@ -51,7 +51,7 @@ public record Display(
     public List<String> commands(List<Commands> steps) {
         if (!verbose)
             return steps.stream()
-                    .map(it -> prefersSystole ? it.preferringSystole(tool) : it.in(tool))
+                    .map(it -> prefersSystole ? it.preferringSystole(tool) : it.forTool(tool))
                     .filter(it -> !it.isEmpty())
                     .toList();
         var lines = new ArrayList<String>();

@@ -18,7 +18,8 @@ public final class ImpactText {
     private ImpactText() {}
 
     public static String render(AdvisedImpact advised, Display display) {
-        return withTrouble(new WrappedText(display).paragraph(count(advised.report())), advised);
+        return withOutagesAndHolds(
+                new WrappedText(display).paragraph(count(advised.report())), advised);
     }
 
     /// Like [#render], but lists the live migrations before the outages.
@@ -30,10 +31,10 @@ public final class ImpactText {
                     "  ",
                     "%s migrates live from %s to %s"
                             .formatted(move.resource(), move.from(), move.to()));
-        return withTrouble(text, advised);
+        return withOutagesAndHolds(text, advised);
     }
 
-    private static String withTrouble(WrappedText text, AdvisedImpact advised) {
+    private static String withOutagesAndHolds(WrappedText text, AdvisedImpact advised) {
         ImpactReport impact = advised.report();
         // Resources with one cause have the same fix.
         var shown = new HashSet<String>();

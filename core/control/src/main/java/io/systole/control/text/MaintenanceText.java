@@ -77,7 +77,7 @@ public final class MaintenanceText {
                                         ::formatted)
                         .orElse("");
         if (MaintenanceRun.isInterrupted(cluster)) {
-            String interrupted = "The run is interrupted: " + options.resumption();
+            String interrupted = "The run is interrupted: " + options.resumeCommand();
             return Optional.of(away.map(it -> interrupted + ". " + it).orElse(interrupted + skip));
         }
         if (away.isPresent()) return away;
@@ -90,7 +90,8 @@ public final class MaintenanceText {
                 new RunOptions(options.reboots(), options.hasWork() || !options.reboots(), false);
         return current.filter(_ -> isWaiting)
                 .map(host ->
-                        "To do the work on %s: %s%s".formatted(host, resumed.resumption(), skip));
+                        "To do the work on %s: %s%s"
+                                .formatted(host, resumed.resumeCommand(), skip));
     }
 
     /// Returns the advice for a host that does not come back from its reboot.
@@ -109,7 +110,8 @@ public final class MaintenanceText {
                 .filter(it -> !it.isEmpty())
                 .map(it ->
                         "The run is paused, because %s became unhealthy. To continue, also without a repair: %s"
-                                .formatted(NameList.and(it), RunOptions.of(document).resumption()));
+                                .formatted(
+                                        NameList.and(it), RunOptions.of(document).resumeCommand()));
     }
 
     /// Returns a message if the run has paused for lack of consent.
@@ -122,7 +124,7 @@ public final class MaintenanceText {
                                 .formatted(
                                         host,
                                         NameList.and(names),
-                                        RunOptions.of(document).resumption()));
+                                        RunOptions.of(document).resumeCommand()));
         }
         return Optional.empty();
     }

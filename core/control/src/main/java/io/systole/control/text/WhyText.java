@@ -58,7 +58,7 @@ public final class WhyText {
                         .map(Cause::reason)
                         .noneMatch(it ->
                                 it.isHold()
-                                        || it.isDoubt()
+                                        || it.isInDoubt()
                                         || it instanceof Reason.Blocked
                                         || it instanceof Reason.BlockedByMigration
                                         || it instanceof Reason.Unmanaged);

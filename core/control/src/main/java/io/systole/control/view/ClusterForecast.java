@@ -18,20 +18,20 @@ public final class ClusterForecast {
             new ClusterForecast(null, ClusterView::staysWithoutAdvice);
 
     private final Function<Schedule, List<AdvisedAnswer<HeldResource>>> advice;
-    private @Nullable Snapshot unexamined;
+    private @Nullable Snapshot pendingSnapshot;
     private Optional<RemainingWork> work = Optional.empty();
     private @Nullable List<AdvisedAnswer<HeldResource>> stays;
 
     ClusterForecast(
             @Nullable Snapshot cluster,
             Function<Schedule, List<AdvisedAnswer<HeldResource>>> advice) {
-        this.unexamined = cluster;
+        this.pendingSnapshot = cluster;
         this.advice = advice;
     }
 
     synchronized Optional<RemainingWork> work() {
-        if (unexamined != null) work = RemainingWork.of(unexamined);
-        unexamined = null;
+        if (pendingSnapshot != null) work = RemainingWork.of(pendingSnapshot);
+        pendingSnapshot = null;
         return work;
     }
 

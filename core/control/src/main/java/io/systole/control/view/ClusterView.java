@@ -63,7 +63,7 @@ public record ClusterView(
     }
 
     static List<AdvisedAnswer<HeldResource>> staysWithoutAdvice(Schedule schedule) {
-        return schedule.stays().stream()
+        return schedule.heldResources().stream()
                 .map(it -> new AdvisedAnswer<>(it, Optional.empty()))
                 .toList();
     }
@@ -241,7 +241,7 @@ public record ClusterView(
     }
 
     /// Returns the parts of a resource that are in doubt.
-    public List<UncertainVm> doubts(String resource) {
+    public List<UncertainVm> uncertainVms(String resource) {
         return parts(resource).stream().flatMap(it -> it.doubt().stream()).toList();
     }
 
@@ -276,7 +276,7 @@ public record ClusterView(
     /// Returns the advice to clean up the resource, or an empty string if that would do harm.
     private String cleanUp(String first, String resource) {
         return Advisor.of(snapshot.schedule())
-                .check(it -> it.cleanUp(resource))
+                .confirm(it -> it.cleanUp(resource))
                 .map(it -> first + it.brief())
                 .orElse("");
     }

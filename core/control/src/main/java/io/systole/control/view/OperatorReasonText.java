@@ -55,7 +55,7 @@ public record OperatorReasonText(Element document, List<PastFencing> fencings) {
     }
 
     /// Returns the causes as sentences, without notes and without those that are only waits.
-    public List<String> motives(Why why) {
+    public List<String> mainCauses(Why why) {
         return sentences(
                 why.causes().stream()
                         .filter(it ->

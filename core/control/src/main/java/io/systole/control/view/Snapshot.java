@@ -91,7 +91,7 @@ public final class Snapshot {
     }
 
     public synchronized Cib cib() {
-        if (cib == null) cib = CibReader.understand(document);
+        if (cib == null) cib = CibReader.fromTree(document);
         return cib;
     }
 

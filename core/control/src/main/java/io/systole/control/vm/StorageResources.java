@@ -33,7 +33,8 @@ public final class StorageResources {
 
     public StorageResources(Snapshot cluster, NodeName host) {
         for (Element top : CibValues.entries(cluster.document(), "resources").toList())
-            for (Element primitive : top.everything().filter(it -> it.is("primitive")).toList()) {
+            for (Element primitive :
+                    top.selfAndDescendants().filter(it -> it.is("primitive")).toList()) {
                 // In a clone only the instances have parameters.
                 String instance =
                         primitive.id() + (top.is("group") || top.is("primitive") ? "" : ":0");

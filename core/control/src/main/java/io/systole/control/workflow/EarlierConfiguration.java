@@ -41,7 +41,7 @@ public final class EarlierConfiguration {
         noted.retainAll(ResourceSettings.ids(present));
         for (String vm : noted)
             changed =
-                    EditedDefinitions.asIn(
+                    EditedDefinitions.withNoteFrom(
                             present, DefinitionNotes.of(present, vm).in(changed, vm), vm);
         for (NodeName host : CibValues.hosts(changed).keySet())
             for (String name : UNDER_WAY) changed = withPresent(changed, present, host, name);

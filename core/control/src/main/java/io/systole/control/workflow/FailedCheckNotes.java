@@ -65,7 +65,8 @@ public final class FailedCheckNotes {
                     note.getValue().isPresent()
                             ? with(changed, note.getValue().get())
                             : without(changed, note.getKey());
-        return Optional.of(changed).filter(it -> !CibValues.isSame(it, cluster.document()));
+        return Optional.of(changed)
+                .filter(it -> !CibValues.hasSameConfiguration(it, cluster.document()));
     }
 
     /// Whether a VM with a service check is moving, or has yet to be checked where it has arrived.

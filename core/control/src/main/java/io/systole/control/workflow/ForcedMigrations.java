@@ -87,7 +87,8 @@ public final class ForcedMigrations {
             List<String> vms = on(changed, host);
             if (!vms.isEmpty()
                     && vms.stream().noneMatch(it -> isAskedToLeave(view, changed, it, host)))
-                document = CibValues.withoutTraceOf(document, host, UnfitHosts.FORCED);
+                document =
+                        CibValues.withoutAttributeAndEmptyBlock(document, host, UnfitHosts.FORCED);
         }
         return document;
     }

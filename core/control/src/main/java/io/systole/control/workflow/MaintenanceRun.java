@@ -317,7 +317,7 @@ public final class MaintenanceRun {
                     ForcedMigrations.overriding(
                             draining,
                             ForcedMigrations.ofDrain(
-                                    draining, draining.schedule().stays(), List.of(host)));
+                                    draining, draining.schedule().heldResources(), List.of(host)));
         }
         String unaccepted = String.join(",", RunOptions.unaccepted(cluster, host, drained));
         return unaccepted.isEmpty()
@@ -349,7 +349,7 @@ public final class MaintenanceRun {
                     changed = TemporaryRule.added(changed, resource, host, view.now());
             changed = noting(changed, host, it -> it.withRan(List.of()));
         }
-        return CibValues.isSame(document, changed)
+        return CibValues.hasSameConfiguration(document, changed)
                 ? Optional.empty()
                 : Optional.of(LiveReturn.only(view.snapshot(), changed));
     }

@@ -18,12 +18,12 @@ public final class PendingChanges {
     private PendingChanges() {}
 
     /// Whether any operator request is unfinished. Call it before [#due]: it does not run the scheduler.
-    public static boolean isAwaited(Element document) {
+    public static boolean hasUnfinishedRequests(Element document) {
         return !TemporaryRule.resources(document).isEmpty()
                 || !Restart.resources(document).isEmpty()
                 || RestartInPlace.exists(document)
                 || MaintenanceRun.isOpen(document)
-                || EditedDefinitions.due(document).isPresent()
+                || EditedDefinitions.withoutObsoleteNote(document).isPresent()
                 || ForcedMigrations.exist(document)
                 || FailedCheckNotes.exist(document)
                 || CibValues.hosts(document).keySet().stream()
@@ -39,7 +39,9 @@ public final class PendingChanges {
                 .or(() -> refilledHost(view))
                 .or(() -> ForcedMigrations.due(view))
                 .or(() -> MaintenanceRun.due(view))
-                .or(() -> EditedDefinitions.due(view.document()).filter(_ -> view.allowsChange()));
+                .or(() ->
+                        EditedDefinitions.withoutObsoleteNote(view.document())
+                                .filter(_ -> view.allowsChange()));
     }
 
     /// Removes a temporary rule that has expired, or whose move has succeeded, has failed or is impossible.
@@ -52,7 +54,7 @@ public final class PendingChanges {
                 return Optional.of(TemporaryRule.removed(document, resource));
             boolean isThere =
                     Drain.movableOn(document, target).contains(resource)
-                            && view.doubts(resource).isEmpty();
+                            && view.uncertainVms(resource).isEmpty();
             // The rules for a host that is being refilled stay until all VMs have arrived.
             if ((isThere
                             || isUnfit(view, resource, target)

@@ -32,7 +32,7 @@ public final class RestartInPlace {
     /// @param stopping the cluster in which the restart has begun. Instances of clones get no rule
     public static Element begin(Snapshot stopping, String resource) {
         List<String> parts = ResourceSettings.primitives(stopping.document(), resource);
-        Set<String> single = stopping.cib().resources().single();
+        Set<String> single = stopping.cib().resources().unclonedPrimitives();
         Element changed = without(stopping.document(), resource::equals);
         for (Outage it : stopping.schedule().impact().outages()) {
             if (!single.contains(it.resource())

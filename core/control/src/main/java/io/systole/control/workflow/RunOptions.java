@@ -62,7 +62,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
     }
 
     /// Returns the command that resumes the run.
-    public String resumption() {
+    public String resumeCommand() {
         return "systole maintenance resume"
                 + (reboots ? " --reboot" : "")
                 + (hasWork ? " --work COMMAND" : "");

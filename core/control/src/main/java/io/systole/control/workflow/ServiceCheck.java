@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 public record ServiceCheck(String spec, Duration timeout) {
 
     public static final String SCRIPT = "/usr/lib/systole/check-guest";
-    public static final Duration USUAL_TIMEOUT = Duration.ofMinutes(2);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
     public static final String FORMS = "tcp://HOST:PORT, http://…, https://…, agent or agent:/PATH";
 
     private static final String TIMEOUT = "service-check-timeout";
@@ -49,7 +49,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                             .formatted(HOST, PATH));
 
     /// Returns an error message if the text is no valid check.
-    public static Optional<String> mistake(String spec) {
+    public static Optional<String> validationError(String spec) {
         if (spec.matches("https?://[^/]*@.*"))
             return Optional.of(
                     "A check can't have a user or a password: all who may read the configuration would see it.");
@@ -65,7 +65,7 @@ public record ServiceCheck(String spec, Duration timeout) {
     }
 
     /// Returns an error message if the timeout is out of range.
-    public static Optional<String> mistake(Duration timeout) {
+    public static Optional<String> validationError(Duration timeout) {
         return timeout.toSeconds() < 1 || timeout.compareTo(Duration.ofHours(1)) > 0
                 ? Optional.of(
                         "The timeout must be from 1s to 1h: dependants stay down while they wait.")
@@ -77,7 +77,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                 ResourceSettings.value(document, vm, TIMEOUT)
                         .flatMap(Interval::parse)
                         .map(Interval::toDuration)
-                        .orElse(USUAL_TIMEOUT);
+                        .orElse(DEFAULT_TIMEOUT);
         return ResourceSettings.value(document, vm, ServiceHealth.CHECK)
                 .map(it -> new ServiceCheck(it, timeout));
     }
@@ -199,7 +199,7 @@ public record ServiceCheck(String spec, Duration timeout) {
             return Optional.of(
                     "%s can't have a check: only single VMs of the agents VirtualDomain and Xen can."
                             .formatted(vm));
-        if (mistake(spec).isPresent()) return mistake(spec);
+        if (validationError(spec).isPresent()) return validationError(spec);
         if (cluster.hosts().stream()
                 .anyMatch(host -> !scripts(observed.parameters(vm, host)).contains(SCRIPT)))
             return Optional.of(
@@ -240,7 +240,7 @@ public record ServiceCheck(String spec, Duration timeout) {
     }
 
     /// Returns the hosts that are online and may lack the script.
-    public static List<NodeName> hostsInDoubt(Snapshot cluster) {
+    public static List<NodeName> hostsWithoutReport(Snapshot cluster) {
         return cluster.clusterNodes().stream()
                 .filter(it ->
                         CibValues.isOnline(cluster.document(), it)

@@ -16,10 +16,10 @@ public final class TemporaryEntries {
 
     /// Returns the other differences. The reason for a request is reported when it is added, but not when it is removed.
     public static List<String> otherChanges(Element before, Element after, Disclosure disclosure) {
-        if (CibValues.isSame(before, after)) return List.of();
+        if (CibValues.hasSameConfiguration(before, after)) return List.of();
         Set<String> reasons =
                 after.children("configuration")
-                        .flatMap(Element::everything)
+                        .flatMap(Element::selfAndDescendants)
                         .filter(it -> it.attribute("name", "").equals(CibValues.REASON))
                         .map(Element::id)
                         .collect(Collectors.toSet());

@@ -45,7 +45,7 @@ public final class XenResources {
     public static boolean areIn(Element document) {
         return document.children("configuration")
                 .flatMap(configuration -> configuration.children("resources"))
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .anyMatch(it -> it.attribute("type", "").equals(AGENT));
     }
 

@@ -28,7 +28,7 @@ class ResourceReleaseTest {
         Element begun = ResourceRelease.begin(before, "web");
         assertEquals(Optional.of("false"), CibValues.option(begun, used));
         assertTrue(
-                CibValues.isSame(
+                CibValues.hasSameConfiguration(
                         ReferenceRemover.removed(before, "web"), ResourceRelease.end(begun)));
     }
 }

@@ -100,7 +100,8 @@ class WhatHappenedTest {
 
     private List<String> events() {
         var messages =
-                new ClusterEvents(entries.getFirst().update().document(), entries.getFirst().at());
+                new ClusterEventFinder(
+                        entries.getFirst().update().document(), entries.getFirst().at());
         return entries.stream()
                 .skip(1)
                 .flatMap(it -> messages.after(it.update().document(), it.at()).stream())

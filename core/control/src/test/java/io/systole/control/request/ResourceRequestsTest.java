@@ -53,7 +53,9 @@ class ResourceRequestsTest {
     void whatIsStoppedStaysStoppedUntilItIsStarted() {
         Element stopped = after(new StopResource("web"), Documents.settled());
         assertTrue(TargetRole.isStopped(stopped, "web"));
-        assertTrue(CibValues.isSame(Documents.settled(), after(new StartResource("web"), stopped)));
+        assertTrue(
+                CibValues.hasSameConfiguration(
+                        Documents.settled(), after(new StartResource("web"), stopped)));
     }
 
     @Test
@@ -90,11 +92,11 @@ class ResourceRequestsTest {
     @Test
     void aRestartedResourceStartsAgainWhenItIsDownAndNothingIsLeftOfTheRequest() {
         Element stopping = after(new RestartResource("web"), Documents.settled());
-        assertTrue(PendingChanges.isAwaited(stopping));
+        assertTrue(PendingChanges.hasUnfinishedRequests(stopping));
         assertEquals(Optional.empty(), PendingChanges.due(view(stopping, NOW)), "it still runs");
         Element down = cluster(stopping).afterTransition().document();
         assertTrue(
-                CibValues.isSame(
+                CibValues.hasSameConfiguration(
                         Documents.settled(), PendingChanges.due(view(down, NOW)).orElseThrow()));
     }
 
@@ -139,7 +141,9 @@ class ResourceRequestsTest {
                 List.of(new PlacementPin(PlacementPin.Kind.PIN, XEN2, Optional.empty())),
                 PlacementPin.of(pinned, "web", NOW));
         assertEquals(1, cluster(pinned).schedule().impact().live().size());
-        assertTrue(CibValues.isSame(Documents.settled(), after(new UnpinResource("web"), pinned)));
+        assertTrue(
+                CibValues.hasSameConfiguration(
+                        Documents.settled(), after(new UnpinResource("web"), pinned)));
     }
 
     @Test

@@ -40,7 +40,7 @@ class MachinesTest {
     private static List<String> machinesAt(String time) {
         var cib = ((ReadResult.Read) CibReader.read(CIB, "test")).cib();
         var view = ClusterView.of(cib.root(), Instant.parse(time), Policy.CONTINUITY);
-        return ClusterStatus.of(view.snapshot(), view, Map.of()).machines().stream()
+        return ClusterStatus.of(view.snapshot(), view, Map.of()).vms().stream()
                 .map(PlacedResource::id)
                 .toList();
     }

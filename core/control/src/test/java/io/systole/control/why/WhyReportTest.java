@@ -91,7 +91,8 @@ class WhyReportTest {
     void aWishIsNamedWithTheWayToEndIt() {
         var pin = new PlacementPin(PlacementPin.Kind.PIN, XEN1, Optional.of(NOW.plusSeconds(3600)));
         Element pinned =
-                ResourceSettings.because(pin.in(Documents.settled(), "web"), "web", "usb dongle");
+                ResourceSettings.withReason(
+                        pin.in(Documents.settled(), "web"), "web", "usb dongle");
         String reported = "web is pinned to xen1 until 2026-01-05T10:00:00Z (usb dongle)";
         assertEquals(List.of(reported), why(pinned).because());
         var whyNot = WhyReport.whyNot(cluster(pinned), "web", XEN2).getFirst();

@@ -13,7 +13,7 @@ import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
 import io.systole.control.edit.TemporaryRule;
 import io.systole.control.history.ClusterEvent;
-import io.systole.control.history.ClusterEvents;
+import io.systole.control.history.ClusterEventFinder;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
@@ -40,7 +40,7 @@ class OperatorRequestsTest {
         assertEquals(List.of("shop"), Drain.ran(drained, XEN2), "the group, not its member");
         assertEquals(
                 List.of("xen2 is being drained."),
-                new ClusterEvents(Documents.settled(), Instant.EPOCH)
+                new ClusterEventFinder(Documents.settled(), Instant.EPOCH)
                         .after(drained, Instant.EPOCH).stream()
                                 .map(ClusterEvent::message)
                                 .toList());
@@ -102,7 +102,7 @@ class OperatorRequestsTest {
         Element moved = MigrationRule.begin(Documents.settled(), "web", XEN1, NOW);
         assertTrue(MigrationRule.isUnderWay(moved, "web"));
         Element tidy = PendingChanges.due(view(moved)).orElseThrow();
-        assertTrue(CibValues.isSame(Documents.settled(), tidy));
+        assertTrue(CibValues.hasSameConfiguration(Documents.settled(), tidy));
     }
 
     @Test
@@ -119,19 +119,23 @@ class OperatorRequestsTest {
                                                 location.changingChild(
                                                         "rule",
                                                         rule -> rule.with("score", "INFINITY"))));
-        assertFalse(PendingChanges.isAwaited(theirs));
+        assertFalse(PendingChanges.hasUnfinishedRequests(theirs));
         assertEquals(Optional.empty(), PendingChanges.due(view(theirs)));
     }
 
     @Test
     void aRequestIsAwaitedUntilNothingOfItIsLeft() {
         Element document = Documents.settled();
-        assertFalse(PendingChanges.isAwaited(document));
-        assertTrue(PendingChanges.isAwaited(MigrationRule.begin(document, "web", XEN1, NOW)));
-        assertTrue(PendingChanges.isAwaited(MaintenanceRun.begin(document, List.of(XEN1))));
+        assertFalse(PendingChanges.hasUnfinishedRequests(document));
+        assertTrue(
+                PendingChanges.hasUnfinishedRequests(
+                        MigrationRule.begin(document, "web", XEN1, NOW)));
+        assertTrue(
+                PendingChanges.hasUnfinishedRequests(
+                        MaintenanceRun.begin(document, List.of(XEN1))));
         Element drained = Drain.begin(document, XEN1, NOW);
-        assertFalse(PendingChanges.isAwaited(drained), "a drained host stays so");
-        assertTrue(PendingChanges.isAwaited(Drain.end(drained, XEN1, NOW)));
+        assertFalse(PendingChanges.hasUnfinishedRequests(drained), "a drained host stays so");
+        assertTrue(PendingChanges.hasUnfinishedRequests(Drain.end(drained, XEN1, NOW)));
     }
 
     @Test
@@ -161,7 +165,7 @@ class OperatorRequestsTest {
     void theBeginningOfAMigrationIsReported() {
         assertEquals(
                 List.of("web migrates from xen1 to xen2."),
-                new ClusterEvents(Documents.settled(), Instant.EPOCH)
+                new ClusterEventFinder(Documents.settled(), Instant.EPOCH)
                         .after(Documents.migrating(), Instant.EPOCH).stream()
                                 .map(ClusterEvent::message)
                                 .toList());

@@ -21,7 +21,7 @@ record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
         var results = new ArrayList<HistoryEntry>();
         var failures = new ArrayList<HistoryEntry>();
         for (HistoryEntry entry : entries) {
-            if (watches(entry)) {
+            if (isRecurringMonitor(entry)) {
                 results.add(entry);
                 if (hasFailed(entry)) failures.add(entry);
             } else if (changesRole(entry)) {
@@ -35,7 +35,7 @@ record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
     }
 
     static boolean indicatesAlarm(HistoryEntry entry) {
-        return watches(entry) && (hasFailed(entry) || noteOf(entry).isPresent());
+        return isRecurringMonitor(entry) && (hasFailed(entry) || noteOf(entry).isPresent());
     }
 
     static Optional<Note.MonitorRetry> noteOf(HistoryEntry entry) {
@@ -60,7 +60,7 @@ record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
                                 && HistoryOrder.isNewer(it, failure));
     }
 
-    private static boolean watches(HistoryEntry entry) {
+    private static boolean isRecurringMonitor(HistoryEntry entry) {
         return entry.interval().isRecurring()
                 && entry.task().equals(Task.MONITOR)
                 && (entry.expectedExitCode() == ExitCode.OK

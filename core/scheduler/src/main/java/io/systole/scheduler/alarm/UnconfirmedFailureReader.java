@@ -54,11 +54,11 @@ public final class UnconfirmedFailureReader {
         this.expectedExitCode = history.results().getLast().expectedExitCode();
         var all =
                 resource.operations().stream()
-                        .filter(this::watchesPresentRole)
+                        .filter(this::monitorsPresentRole)
                         .map(OperationDefinition::interval)
                         .distinct()
                         .toList();
-        var repeated = all.stream().filter(this::isAsked).toList();
+        var repeated = all.stream().filter(this::isRepeated).toList();
         this.monitors = repeated.isEmpty() ? all : repeated;
     }
 
@@ -89,10 +89,10 @@ public final class UnconfirmedFailureReader {
                 resource.isVm() && !resource.agent().type().equals("Dummy") ? RETRIES_OF_A_VM : 0;
         long wanted =
                 LenientParser.integer(resource.meta("monitor-retries").orElse("")).orElse(usual);
-        return Math.clamp(wanted, 0, MonitorRetry.MOST_QUESTIONS);
+        return Math.clamp(wanted, 0, MonitorRetry.MAX_RETRIES);
     }
 
-    private boolean watchesPresentRole(OperationDefinition operation) {
+    private boolean monitorsPresentRole(OperationDefinition operation) {
         Role role = operation.attribute("role").map(Role::parse).orElse(Role.UNKNOWN);
         return operation.task().equals(Task.MONITOR)
                 && operation.interval().isRecurring()
@@ -103,7 +103,7 @@ public final class UnconfirmedFailureReader {
 
     /// Whether the monitor is repeated. One with `interval-origin` or `start-delay` is repeated only if it has raised an alarm,
     /// and one whose failure would reset the host is not.
-    private boolean isAsked(Interval monitor) {
+    private boolean isRepeated(Interval monitor) {
         var options =
                 OperationOptions.of(inventory, resource, Task.MONITOR, monitor, Optional.of(node));
         if (options.failureResetsHost(inventory.options())) return false;
@@ -146,7 +146,8 @@ public final class UnconfirmedFailureReader {
                         : failure.status() == ExecutionStatus.TIMED_OUT.code()
                                 && note.question() < retries(resource);
         if (!shouldRetry || mustStopAtOnce()) return Optional.empty();
-        return alarm(Stage.OPEN, failure, note.alarms() + (isNew ? 1 : 0), note.question() + 1);
+        return unconfirmedFailure(
+                Stage.OPEN, failure, note.alarms() + (isNew ? 1 : 0), note.question() + 1);
     }
 
     private boolean mustStopAtOnce() {
@@ -158,22 +159,23 @@ public final class UnconfirmedFailureReader {
         List<MonitorRetry> notes = monitors.stream().flatMap(it -> noteOf(it).stream()).toList();
         // Without a note the monitors have recovered before they could be repeated.
         if (notes.isEmpty())
-            return history.lastFailure().flatMap(_ -> alarm(Stage.REFUTED, last, 1, 0));
+            return history.lastFailure()
+                    .flatMap(_ -> unconfirmedFailure(Stage.REFUTED, last, 1, 0));
         int alarms = notes.stream().mapToInt(MonitorRetry::alarms).max().orElseThrow();
         if (notes.stream().anyMatch(it -> it.question() > 0))
-            return alarm(Stage.REFUTED, last, alarms, 0);
-        if (alarms == 0) return alarm(Stage.PAST, last, 0, 0);
+            return unconfirmedFailure(Stage.REFUTED, last, alarms, 0);
+        if (alarms == 0) return unconfirmedFailure(Stage.PAST, last, 0, 0);
         long slowest = monitors.stream().mapToLong(Interval::roundedSeconds).max().orElseThrow();
         Instant end =
                 timeOf(last)
                         .plusSeconds(
                                 Math.max(UnconfirmedFailure.QUIET_TIME.toSeconds(), 3 * slowest));
-        if (!inventory.now().isBefore(end)) return alarm(Stage.EXPIRED, last, 0, 0);
+        if (!inventory.now().isBefore(end)) return unconfirmedFailure(Stage.EXPIRED, last, 0, 0);
         inventory.ruleChanges().at(end);
-        return alarm(Stage.RECENT, last, alarms, 0);
+        return unconfirmedFailure(Stage.RECENT, last, alarms, 0);
     }
 
-    private Optional<UnconfirmedFailure> alarm(
+    private Optional<UnconfirmedFailure> unconfirmedFailure(
             Stage stage, HistoryEntry since, int alarms, int question) {
         boolean isCounted = stage == Stage.OPEN || stage == Stage.REFUTED;
         var noted =

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class AssignmentBuilder implements PromotionBuilder {
     private final Inventory inventory;
     private final Situation situation;
-    private final ScoreTables first;
+    private final ScoreTables initialScores;
     private final NodeLoads loads;
     private final NodeOrder order;
     private final NodeScores[] scores;
@@ -63,10 +63,13 @@ final class AssignmentBuilder implements PromotionBuilder {
     private final Map<Primitive, SkippedMove> skippedMoves = new LinkedHashMap<>();
 
     AssignmentBuilder(
-            Inventory inventory, Situation situation, Constraints constraints, ScoreTables first) {
+            Inventory inventory,
+            Situation situation,
+            Constraints constraints,
+            ScoreTables initialScores) {
         this.inventory = inventory;
         this.situation = situation;
-        this.first = first;
+        this.initialScores = initialScores;
         this.loads = new NodeLoads(inventory, situation, constraints);
         this.order = new NodeOrder(inventory.options().placement(), loads);
         int count = inventory.all().size();
@@ -82,7 +85,7 @@ final class AssignmentBuilder implements PromotionBuilder {
             int index = resource.index();
             var activity = situation.of(resource);
             boolean frozen = constraints.isFrozen(resource) || activity.isLocationUncertain();
-            scores[index] = first.of(resource).copy();
+            scores[index] = initialScores.of(resource).copy();
             scoresWhenPlaced[index] = Score.ZERO;
             currentRoles[index] = activity.role();
             nextRoles[index] = activity.requestedRole();
@@ -158,14 +161,14 @@ final class AssignmentBuilder implements PromotionBuilder {
 
     @Override
     public boolean isHeld(Resource resource) {
-        return first.holds().concern(resource);
+        return initialScores.holds().affects(resource);
     }
 
     @Override
     public boolean keepsRole(Resource resource) {
         return isHeld(resource)
                 && resource.primitives().stream()
-                        .anyMatch(it -> first.holds().holdOf(it).isPresent());
+                        .anyMatch(it -> initialScores.holds().holdOf(it).isPresent());
     }
 
     /// Fixes a held resource on its node and in its role before anything else is placed, so that colocated resources
@@ -372,7 +375,7 @@ final class AssignmentBuilder implements PromotionBuilder {
                             blocked.get(index),
                             finalPriority(resource),
                             scores[index],
-                            first.exclusive().get(index),
+                            initialScores.exclusive().get(index),
                             children.get(index)));
         }
         return new Assignment(
@@ -380,7 +383,7 @@ final class AssignmentBuilder implements PromotionBuilder {
                 loads.conditions(),
                 topLevel,
                 order,
-                first,
+                initialScores,
                 scoreLines,
                 utilizationLines,
                 skippedMoves,

@@ -38,7 +38,7 @@ final class AssignmentContext {
     final boolean hasUnfitHosts;
     private final BitSet choosingRoles = new BitSet();
     final Rebalancing rebalancing;
-    final PreferenceOnlyMoves merePreferences;
+    final PreferenceOnlyMoves preferenceOnlyMoves;
     private final PrimitiveAssigner primitives;
     private final GroupAssigner groups;
     private final CloneAssigner clones;
@@ -55,7 +55,7 @@ final class AssignmentContext {
         this.builder = new AssignmentBuilder(inventory, situation, constraints, scores);
         this.rebalancing = new Rebalancing(inventory, situation, constraints);
         this.partners = constraints.partners(new Progress());
-        this.merePreferences = new PreferenceOnlyMoves(this);
+        this.preferenceOnlyMoves = new PreferenceOnlyMoves(this);
         this.influence = new Influence(builder);
         var places = new SamePlace(builder, inventory);
         this.preferences =

@@ -47,7 +47,7 @@ final class CloneAssigner {
     }
 
     private void addPreferences(Clone clone, Colocation colocation) {
-        if (!context.influence.moves(colocation)) return;
+        if (!context.influence.affectsPrimary(colocation)) return;
         builder.changeScores(
                 clone,
                 context.preferences.addDependent(
@@ -71,7 +71,7 @@ final class CloneAssigner {
                         context.preferences,
                         context.influence,
                         context.instanceOrder(),
-                        context.merePreferences::keepsRole),
+                        context.preferenceOnlyMoves::keepsRole),
                 frozen ? RoleChoice.Quorum.FROZEN : RoleChoice.Quorum.MAY_PROMOTE,
                 () -> context.beginRoleChoice(clone));
     }

@@ -36,7 +36,7 @@ final class InstanceAssigner {
                 prepare(instance, parent, limits);
                 var node = context.assign(instance, Optional.empty(), AssignmentMode.FINAL);
                 if (node.isPresent()) {
-                    builder.scores(parent).count(node.get());
+                    builder.scores(parent).incrementCounter(node.get());
                     placed++;
                 }
             }
@@ -49,7 +49,7 @@ final class InstanceAssigner {
         for (Resource instance : instances) {
             if (!builder.isHeld(instance)) continue;
             Optional<Node> node = builder.location(instance);
-            node.ifPresent(builder.scores(parent)::count);
+            node.ifPresent(builder.scores(parent)::incrementCounter);
             context.assign(instance, node, AssignmentMode.FINAL);
             held++;
         }
@@ -107,7 +107,7 @@ final class InstanceAssigner {
             if (builder.isInAssignment(instance)) break;
             prepare(instance, parent, limits);
             var node = context.assign(instance, Optional.of(current), AssignmentMode.TENTATIVE);
-            node.ifPresent(builder.scores(parent)::count);
+            node.ifPresent(builder.scores(parent)::incrementCounter);
             if (node.isPresent() && node.get() == current) {
                 kept = true;
                 break;
@@ -120,7 +120,7 @@ final class InstanceAssigner {
             builder.unplace(instance);
         }
         builder.changeScores(parent, parentScores);
-        if (kept) parentScores.count(current);
+        if (kept) parentScores.incrementCounter(current);
         return kept;
     }
 

@@ -101,7 +101,7 @@ final class InstanceOrder implements Comparator<Resource> {
         for (Colocation colocation : context.partners.thisWith(active.instance()))
             scores = context.preferences.addPrimary(colocation, active.instance(), scores);
         for (Colocation colocation : context.partners.withThis(active.instance())) {
-            if (!context.influence.moves(colocation, active.instance())) continue;
+            if (!context.influence.affectsPrimary(colocation, active.instance())) continue;
             scores =
                     context.preferences.addDependent(
                             colocation,

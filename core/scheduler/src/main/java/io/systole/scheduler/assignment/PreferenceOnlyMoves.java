@@ -46,7 +46,7 @@ final class PreferenceOnlyMoves {
                 || activity.failed()
                 || !isSingle(primitive)
                 || mayRelocate(primitive)) return best;
-        Set<Primitive> together = party(primitive);
+        Set<Primitive> together = withFollowers(primitive);
         NodeScores scores = builder.scores(primitive);
         // Until its probes are back, the resource is assumed to be where its dependents are.
         Node home =
@@ -58,12 +58,15 @@ final class PreferenceOnlyMoves {
             return best;
         var spared =
                 together.stream()
-                        .filter(it -> isToSpare(it, home))
+                        .filter(it -> mustKeepRunning(it, home))
                         .findFirst()
                         .or(() -> drivenAway(together, best));
         if (spared.isEmpty()) return best;
         Predicate<Node> mustMoveTo =
-                node -> isForced(together, home, node) || pull(scores, node) > pull(scores, home);
+                node ->
+                        isForced(together, home, node)
+                                || nonPreferencePoints(scores, node)
+                                        > nonPreferencePoints(scores, home);
         if (mustMoveTo.test(best)) return best;
         for (Node node : builder.order().sorted(scores, Optional.of(home)))
             if (builder.isOpen(node, scores)
@@ -86,9 +89,9 @@ final class PreferenceOnlyMoves {
         var together = new LinkedHashSet<Primitive>();
         for (Colocation colocation : context.constraints.withThis(promoted.top()))
             if (colocation.primaryRole() == Role.PROMOTED && colocation.score().isInfinity())
-                together.addAll(party(colocation.dependent()));
+                together.addAll(withFollowers(colocation.dependent()));
         together.removeIf(it -> builder.node(it).filter(node -> node != home).isPresent());
-        var spared = together.stream().filter(it -> isToSpare(it, home)).findFirst();
+        var spared = together.stream().filter(it -> mustKeepRunning(it, home)).findFirst();
         together.addAll(promoted.primitives());
         if (spared.isEmpty()
                 || context.inventory.nodes().stream()
@@ -103,7 +106,7 @@ final class PreferenceOnlyMoves {
     }
 
     /// Returns the resource and all that must follow it by mandatory colocations.
-    private Set<Primitive> party(Resource leader) {
+    private Set<Primitive> withFollowers(Resource leader) {
         var together = new LinkedHashSet<Primitive>();
         var open = new ArrayDeque<>(leader.primitives());
         while (!open.isEmpty()) {
@@ -146,7 +149,7 @@ final class PreferenceOnlyMoves {
     }
 
     private boolean wouldStay(Primitive service, Node node) {
-        return isToSpare(service, node) && builder.isOpen(node, builder.scores(service));
+        return mustKeepRunning(service, node) && builder.isOpen(node, builder.scores(service));
     }
 
     /// Whether the locations that come from requests, time, health or node attributes favour the target.
@@ -162,7 +165,7 @@ final class PreferenceOnlyMoves {
         return points(nodeScores, target) > points(nodeScores, home);
     }
 
-    private static long points(List<Location.Wish> nodeScores, Node node) {
+    private static long points(List<Location.NodeScore> nodeScores, Node node) {
         return nodeScores.stream()
                 .filter(it -> it.node() == node)
                 .mapToLong(it -> it.score().points())
@@ -171,7 +174,7 @@ final class PreferenceOnlyMoves {
 
     /// Returns the part of a node's score that comes from primaries, holds and failures. An address may follow a database by a
     /// finite score.
-    private static long pull(NodeScores scores, Node node) {
+    private static long nonPreferencePoints(NodeScores scores, Node node) {
         return scores.contributions(node).stream()
                 .filter(it ->
                         it.cause() == Cause.COLOCATION
@@ -181,7 +184,7 @@ final class PreferenceOnlyMoves {
                 .sum();
     }
 
-    private boolean isToSpare(Primitive service, Node node) {
+    private boolean mustKeepRunning(Primitive service, Node node) {
         return isSingle(service)
                 && !service.isMigratable()
                 && !service.isFenceDevice()

@@ -91,7 +91,7 @@ final class PrimitiveAssigner {
     }
 
     private void addPreferences(Primitive primitive, Colocation colocation) {
-        if (!context.influence.moves(colocation)) return;
+        if (!context.influence.affectsPrimary(colocation)) return;
         builder.changeScores(
                 primitive,
                 context.preferences.addDependent(
@@ -136,7 +136,7 @@ final class PrimitiveAssigner {
         best(primitive, builder.scores(primitive), target)
                 .map(node -> preferFit(primitive, node))
                 .filter(node -> isAcceptable(primitive, node))
-                .map(node -> context.merePreferences.choose(primitive, node))
+                .map(node -> context.preferenceOnlyMoves.choose(primitive, node))
                 .ifPresentOrElse(
                         node -> builder.place(primitive, node),
                         () -> {

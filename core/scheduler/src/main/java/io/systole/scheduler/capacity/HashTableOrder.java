@@ -17,10 +17,11 @@ final class HashTableOrder {
 
     /// @param nodes in natural name order, in which they are inserted into the table
     static List<Node> of(List<Node> nodes) {
-        return walk(walk(nodes)); // every resource has a copy of the first table
+        return iterationOrder(
+                iterationOrder(nodes)); // every resource has a copy of the first table
     }
 
-    private static List<Node> walk(List<Node> nodes) {
+    private static List<Node> iterationOrder(List<Node> nodes) {
         @Nullable Node[] table = new Node[SMALLEST];
         int count = 0;
         for (Node node : nodes) {

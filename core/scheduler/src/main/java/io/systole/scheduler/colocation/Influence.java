@@ -14,12 +14,12 @@ public final class Influence {
         this.placements = placements;
     }
 
-    public boolean moves(Colocation colocation) {
-        return moves(colocation, colocation.primary());
+    public boolean affectsPrimary(Colocation colocation) {
+        return affectsPrimary(colocation, colocation.primary());
     }
 
     /// @param primary the instance of the primary in question
-    public boolean moves(Colocation colocation, Resource primary) {
+    public boolean affectsPrimary(Colocation colocation, Resource primary) {
         if (!colocation.influence() && placements.isActive(primary)) return false;
         // A held dependent stays where it is, so the instances on other nodes need not make way.
         if (primary.top() instanceof Clone && placements.keepsRole(colocation.dependent()))

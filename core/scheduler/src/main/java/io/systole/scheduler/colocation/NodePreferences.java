@@ -85,7 +85,7 @@ final class NodePreferences {
 
     /// A dependent that must avoid its primary may drive it away if it has only one node itself.
     private boolean mayDisplacePrimary(Colocation via) {
-        if (!influence.moves(via)) return false;
+        if (!influence.affectsPrimary(via)) return false;
         NodeScores scores = placements.scores(via.dependent());
         int possible = 0;
         for (Node node : scores.nodes()) if (!scores.of(node).isNegative() && ++possible > 1) break;
@@ -103,7 +103,7 @@ final class NodePreferences {
         var all = own.copy();
         for (Location location : constraints.locations(group)) {
             if (!location.appliesTo(placements.nextRole(source))) continue;
-            for (Location.Wish nodeScore : location.wishes())
+            for (Location.NodeScore nodeScore : location.wishes())
                 all.add(
                         nodeScore.node(),
                         Score.ZERO,

@@ -74,7 +74,7 @@ public final class PreferencePropagation {
     NodeScores addFrom(Resource resource, NodeScores scores, float factor) {
         NodeScores sum = scores;
         for (Colocation next : colocationsOf(resource))
-            if (direction == Direction.TO_PRIMARIES || context.influence().moves(next))
+            if (direction == Direction.TO_PRIMARIES || context.influence().affectsPrimary(next))
                 sum = add(partnerIn(next), next, sum, factor, IfNoNodeLeft.ROLL_BACK);
         return sum;
     }

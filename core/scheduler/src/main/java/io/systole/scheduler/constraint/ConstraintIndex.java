@@ -98,7 +98,7 @@ public final class ConstraintIndex {
     public List<String> bans(Primitive resource, Node from) {
         var ids = new LinkedHashSet<String>();
         for (Location location : locations(resource))
-            if (location.wishes().contains(new Location.Wish(from, Score.MINUS_INFINITY)))
+            if (location.wishes().contains(new Location.NodeScore(from, Score.MINUS_INFINITY)))
                 ids.add(location.id());
         return List.copyOf(ids);
     }
@@ -143,7 +143,7 @@ public final class ConstraintIndex {
         return locations(resource).stream()
                 .flatMap(it -> it.wishes().stream())
                 .filter(it -> it.node() == node)
-                .map(Location.Wish::score)
+                .map(Location.NodeScore::score)
                 .reduce(Score::plus);
     }
 

@@ -16,10 +16,10 @@ public record Location(
         Resource resource,
         Role role,
         ResourceDiscovery discovery,
-        List<Wish> wishes,
+        List<NodeScore> wishes,
         boolean isStanding) {
     /// The score for one node.
-    public record Wish(Node node, Score score) {}
+    public record NodeScore(Node node, Score score) {}
 
     public Location {
         wishes = List.copyOf(wishes);

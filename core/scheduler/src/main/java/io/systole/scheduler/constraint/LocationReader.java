@@ -98,7 +98,7 @@ final class LocationReader {
                     definition,
                     resource,
                     role.get(),
-                    List.of(new Location.Wish(where.get(), points.get())));
+                    List.of(new Location.NodeScore(where.get(), points.get())));
         } else if (!definition.rules().isEmpty()) {
             readRule(definition, definition.rules().getFirst(), resource, groups);
         }
@@ -119,7 +119,7 @@ final class LocationReader {
         var score = Optional.ofNullable(attributes.get("score")).flatMap(this::parse);
         if (scoreAttribute.isEmpty() && score.isEmpty()) return;
 
-        var nodeScores = new ArrayList<Location.Wish>();
+        var nodeScores = new ArrayList<Location.NodeScore>();
         for (Node node : inventory.nodes()) {
             if (!passes(rule, resource, node, groups)) continue;
             var points =
@@ -127,7 +127,7 @@ final class LocationReader {
                             ? score
                             : attributeFor(resource, node, scoreAttribute.get())
                                     .flatMap(this::parse);
-            points.ifPresent(value -> nodeScores.add(new Location.Wish(node, value)));
+            points.ifPresent(value -> nodeScores.add(new Location.NodeScore(node, value)));
         }
         found(definition, resource, role.get(), nodeScores);
     }
@@ -179,7 +179,7 @@ final class LocationReader {
             LocationDefinition definition,
             Resource resource,
             Role role,
-            List<Location.Wish> nodeScores) {
+            List<Location.NodeScore> nodeScores) {
         ResourceDiscovery discovery =
                 switch (definition
                         .attribute("resource-discovery")

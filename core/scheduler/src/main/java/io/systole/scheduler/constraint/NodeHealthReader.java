@@ -31,7 +31,7 @@ final class NodeHealthReader {
                                 resource,
                                 Role.UNKNOWN,
                                 ResourceDiscovery.ALWAYS,
-                                List.of(new Location.Wish(node, score)),
+                                List.of(new Location.NodeScore(node, score)),
                                 false));
             }
         }

@@ -26,7 +26,7 @@ public final class Drift {
 
     private final ReloadOrRestart comparison;
     private final List<Difference> differences;
-    private final List<DeferredComparison> open;
+    private final List<DeferredComparison> deferredComparisons;
     private final Set<Resource> agentChanged;
     private final Set<Resource> replaced = new HashSet<>();
     private final Set<Resource> unchecked = new HashSet<>();
@@ -34,11 +34,11 @@ public final class Drift {
     private Drift(
             ReloadOrRestart comparison,
             List<Difference> differences,
-            List<DeferredComparison> open,
+            List<DeferredComparison> deferredComparisons,
             Set<Resource> agentChanged) {
         this.comparison = comparison;
         this.differences = List.copyOf(differences);
-        this.open = List.copyOf(open);
+        this.deferredComparisons = List.copyOf(deferredComparisons);
         this.agentChanged = agentChanged;
         for (Difference difference : differences) {
             if (difference instanceof Difference.Replaced
@@ -52,7 +52,11 @@ public final class Drift {
         var comparison = new ReloadOrRestart(situation, secrets);
         var search = new DriftSearch(situation, comparison);
         search.run();
-        return new Drift(comparison, search.differences(), search.open(), search.agentChanged());
+        return new Drift(
+                comparison,
+                search.differences(),
+                search.deferredComparisons(),
+                search.agentChanged());
     }
 
     /// Returns the differences by node in natural name order, and for each node in the order of its history.
@@ -71,13 +75,13 @@ public final class Drift {
     }
 
     /// Whether no node has found the resource running with its new parameters yet.
-    public boolean needsCheck(Primitive resource) {
+    public boolean needsChangeMonitor(Primitive resource) {
         return unchecked.contains(resource);
     }
 
     /// Returns the comparisons that can be made only after containers have been placed.
-    public List<DeferredComparison> open() {
-        return open;
+    public List<DeferredComparison> deferredComparisons() {
+        return deferredComparisons;
     }
 
     /// Makes a deferred comparison.

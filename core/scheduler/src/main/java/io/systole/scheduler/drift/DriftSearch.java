@@ -29,7 +29,7 @@ final class DriftSearch {
     private final ReloadOrRestart comparison;
     private final KeptChanges keptChanges;
     private final List<Difference> differences = new ArrayList<>();
-    private final List<DeferredComparison> open = new ArrayList<>();
+    private final List<DeferredComparison> deferredComparisons = new ArrayList<>();
     private final Set<Resource> agentChanged = new HashSet<>();
     private final IdentityHashMap<ResourceHistory, OperationHistory> read;
 
@@ -45,8 +45,8 @@ final class DriftSearch {
         return differences;
     }
 
-    List<DeferredComparison> open() {
-        return open;
+    List<DeferredComparison> deferredComparisons() {
+        return deferredComparisons;
     }
 
     Set<Resource> agentChanged() {
@@ -54,8 +54,8 @@ final class DriftSearch {
     }
 
     void run() {
-        for (DeferredFailure check : situation.deferredChecks()) {
-            open.add(
+        for (DeferredFailure check : situation.deferredFailures()) {
+            deferredComparisons.add(
                     new DeferredComparison.OfFailure(
                             check.connection(), check.node(), check.lastFailure()));
         }
@@ -156,7 +156,7 @@ final class DriftSearch {
         var found = new ArrayList<Difference>(0);
         if (BundleAddress.dependsOnHost(
                 resource, () -> situation.parameters(resource, Optional.of(node)))) {
-            open.add(new DeferredComparison.OfOperation(resource, node, entry));
+            deferredComparisons.add(new DeferredComparison.OfOperation(resource, node, entry));
         } else {
             comparison.judge(resource, node, entry, rescheduled, Optional.empty(), found);
         }

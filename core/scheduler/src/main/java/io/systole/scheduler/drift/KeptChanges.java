@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /// Implements `on-change=keep`: replaces the restart after a parameter change by a [ChangeMonitor], and evaluates its result.
 public final class KeptChanges {
-    private static final int MOST_QUESTIONS = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
     private final Situation situation;
 
@@ -46,7 +46,7 @@ public final class KeptChanges {
         }
         if (!found.isEmpty() && found.stream().anyMatch(KeptChanges::isRestart))
             // The recurring monitors keep the old parameters until the result arrives.
-            return mayKeep(resource) ? List.of(ask(resource, node, 1)) : found;
+            return mayKeep(resource) ? List.of(monitorOrReplace(resource, node, 1)) : found;
         if (answerIndex < 0) {
             if (hasOnlyFailedConfirmation(resource, history))
                 found.add(
@@ -55,14 +55,14 @@ public final class KeptChanges {
             return found;
         }
         HistoryEntry answer = entries.get(answerIndex);
-        int attempt = ChangeMonitor.question(answer);
+        int attempt = ChangeMonitor.attemptOf(answer);
         if (attempt == ChangeMonitor.REMINDER || ChangeMonitor.confirms(answer)) {
             found.addAll(endOfConfirmation(resource, history));
             return found;
         }
-        if (answer.isPending()) return List.of(ask(resource, node, attempt));
+        if (answer.isPending()) return List.of(monitorOrReplace(resource, node, attempt));
         if (answer.status() == ExecutionStatus.TIMED_OUT.code())
-            return List.of(ask(resource, node, attempt + 1));
+            return List.of(monitorOrReplace(resource, node, attempt + 1));
         return List.of(
                 situation
                         .of(resource)
@@ -71,7 +71,7 @@ public final class KeptChanges {
                         .filter(_ -> !situation.of(resource).failed())
                         .map(doubt ->
                                 doubt.stage() == InconclusiveChange.Stage.WITHDRAWN
-                                        ? ask(resource, node, attempt + 1)
+                                        ? monitorOrReplace(resource, node, attempt + 1)
                                         : new Difference.Doubted(resource, node, doubt))
                         .orElseGet(() -> new Difference.Replaced(resource, node)));
     }
@@ -105,10 +105,8 @@ public final class KeptChanges {
         return steps;
     }
 
-    private Difference ask(Primitive resource, Node node, int attempt) {
-        return attempt <= MOST_QUESTIONS
-                        && mayKeep(resource)
-                        && !namesGuestOfAnother(resource, node)
+    private Difference monitorOrReplace(Primitive resource, Node node, int attempt) {
+        return attempt <= MAX_ATTEMPTS && mayKeep(resource) && !namesGuestOfAnother(resource, node)
                 ? new Difference.CheckNeeded(resource, node, attempt)
                 : new Difference.Replaced(resource, node);
     }
@@ -137,14 +135,14 @@ public final class KeptChanges {
         return situation.inventory().policy().has(Behavior.KEEP_AFTER_CHANGE)
                 && ChangeMonitor.isWantedFor(resource)
                 && activity.active().stream()
-                        .allMatch(node -> isCheckHarmless(situation, resource, node))
+                        .allMatch(node -> isMonitorHarmless(situation, resource, node))
                 && activity.managed()
                 && !activity.failed()
                 && !activity.startPending();
     }
 
     /// Whether a change monitor has no side effects, whatever it finds.
-    public static boolean isCheckHarmless(Situation situation, Primitive resource, Node node) {
+    public static boolean isMonitorHarmless(Situation situation, Primitive resource, Node node) {
         var inventory = situation.inventory();
         return !resource.agent()
                         .overwritesDefinition(situation.parameters(resource, Optional.of(node)))

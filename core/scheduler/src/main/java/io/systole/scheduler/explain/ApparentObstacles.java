@@ -25,7 +25,8 @@ record ApparentObstacles(DecidedPlan decided) {
                         .filter(name -> !name.isBlank() && decided.inventory.node(name).isEmpty())
                         .ifPresent(name ->
                                 found.add(
-                                        new Reason.UnknownNode(it.id(), new NodeName(name)).end()));
+                                        new Reason.UnknownNode(it.id(), new NodeName(name))
+                                                .asLeaf()));
         Node node = decided.place(primitive).orElse(null);
         if (node == null || !primitive.isUnique() || decided.isLeftAlone(primitive)) return found;
         String name = primitive.plainName();
@@ -35,11 +36,11 @@ record ApparentObstacles(DecidedPlan decided) {
                     && isUnpromotedOn(it.primary(), node))
                 found.add(
                         new Reason.AnyRole(name, it.primary().plainName(), ResourceLink.of(it))
-                                .end());
+                                .asLeaf());
         for (Primitive first : decided.index.dependencies(primitive)) {
             Node other = decided.place(first).orElse(node);
             if (other != node && first.isUnique() && LOCAL_STORAGE.contains(first.agent().type()))
-                found.add(new Reason.OnlyOrdered(name, first.id(), other.name()).end());
+                found.add(new Reason.OnlyOrdered(name, first.id(), other.name()).asLeaf());
         }
         var failures = new OwnCauses(decided).failures(primitive, node);
         Outcome outcome = decided.outcome(primitive);
@@ -47,7 +48,7 @@ record ApparentObstacles(DecidedPlan decided) {
         if (!failures.isEmpty()
                 && (outcome.is(ResourceChange.Verb.START)
                         || outcome.is(ResourceChange.Verb.RECOVER)))
-            found.add(new Reason.FewFailures(name, node.name(), most).from(failures));
+            found.add(new Reason.FewFailures(name, node.name(), most).causedBy(failures));
         return found;
     }
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// Shortens a long chain of causes for display by dropping its middle. The beginning says what decided, and the ends say what an
 /// operator can change.
 public final class CauseOutline {
-    private static final int MOST_LINES = 5;
+    private static final int MAX_LINES = 5;
 
     private CauseOutline() {}
 
@@ -22,12 +22,12 @@ public final class CauseOutline {
             if (line.depth() == 0 || causes.isEmpty()) causes.add(new ArrayList<>());
             causes.getLast().add(line);
         }
-        return causes.stream().limit(MOST_LINES).flatMap(it -> of(it).stream()).toList();
+        return causes.stream().limit(MAX_LINES).flatMap(it -> of(it).stream()).toList();
     }
 
     /// Returns at most five lines in all. A line that follows a gap begins with an ellipsis.
     static List<Line> of(List<Line> lines) {
-        if (lines.size() <= MOST_LINES) return lines;
+        if (lines.size() <= MAX_LINES) return lines;
         int last = lines.size() - 1;
         int firstEnd =
                 IntStream.range(0, last)
@@ -41,10 +41,7 @@ public final class CauseOutline {
                                 Comparator.comparing((Integer it) -> lines.get(it).isLink())
                                         .thenComparing(it -> lines.get(it).depth() > 1));
         var kept =
-                Stream.concat(Stream.of(0, firstEnd), upwards)
-                        .distinct()
-                        .limit(MOST_LINES)
-                        .toList();
+                Stream.concat(Stream.of(0, firstEnd), upwards).distinct().limit(MAX_LINES).toList();
         var outline = new ArrayList<Line>();
         var keptAbove = new ArrayDeque<Integer>();
         for (int i = 0; i <= last; i++) {

@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 /// Use a new instance for each answer. It runs no query twice, so the tree has no cycle.
 final class CauseSearch {
     /// The maximum length of a chain of causes. The last link names the resource to ask about next.
-    private static final int DEEPEST = 60;
+    private static final int MAX_DEPTH = 60;
 
     private enum Topic {
         OUTCOME,
@@ -47,34 +47,34 @@ final class CauseSearch {
         HOLD
     }
 
-    private record Question(Topic topic, Primitive resource, Optional<Node> node) {}
+    private record Query(Topic topic, Primitive resource, Optional<Node> node) {}
 
     private final DecidedPlan decided;
     private final Situation situation;
     private final Assignment assignment;
     private final OwnCauses own;
     private final StayCauses stays;
-    private final int deepest;
-    private final Set<Question> asked = new HashSet<>();
-    private final List<Question> open = new ArrayList<>();
+    private final int maxDepth;
+    private final Set<Query> seenQueries = new HashSet<>();
+    private final List<Query> open = new ArrayList<>();
 
     CauseSearch(DecidedPlan decided) {
-        this(decided, DEEPEST);
+        this(decided, MAX_DEPTH);
     }
 
-    CauseSearch(DecidedPlan decided, int deepest) {
+    CauseSearch(DecidedPlan decided, int maxDepth) {
         this.decided = decided;
         this.situation = decided.situation;
         this.assignment = decided.assignment;
         this.own = new OwnCauses(decided);
         this.stays = new StayCauses(this, decided);
-        this.deepest = deepest;
+        this.maxDepth = maxDepth;
     }
 
-    private List<Cause> ask(
+    private List<Cause> runQuery(
             Topic topic, Primitive resource, Optional<Node> node, Supplier<List<Cause>> answer) {
-        var query = new Question(topic, resource, node);
-        if (open.size() >= deepest || !asked.add(query)) return List.of();
+        var query = new Query(topic, resource, node);
+        if (open.size() >= maxDepth || !seenQueries.add(query)) return List.of();
         open.add(query);
         List<Cause> causes = List.copyOf(new LinkedHashSet<>(answer.get()));
         open.removeLast();
@@ -82,7 +82,7 @@ final class CauseSearch {
     }
 
     /// Whether an earlier link of the chain is about this resource on this node.
-    boolean isAsking(Resource resource, Node node) {
+    boolean isOnPath(Resource resource, Node node) {
         return open.stream()
                 .anyMatch(it ->
                         it.node().equals(Optional.of(node))
@@ -90,7 +90,7 @@ final class CauseSearch {
     }
 
     /// Whether the current query is nested in another one.
-    boolean isFollowing() {
+    boolean isNested() {
         return open.size() > 1;
     }
 
@@ -100,7 +100,7 @@ final class CauseSearch {
         Outcome outcome = decided.outcome(primitive);
         if (outcome.is(Verb.START)) found.addAll(0, own.unfenced(primitive));
         if (found.isEmpty() && outcome.is(Verb.START) && !outcome.isStuck())
-            found.add(new Reason.ShallRun(outcome.name()).end());
+            found.add(new Reason.ShallRun(outcome.name()).asLeaf());
         if (found.isEmpty() && outcome.change().isEmpty())
             assignment.node(primitive).ifPresent(node -> found.addAll(stays.of(primitive, node)));
         return found;
@@ -121,9 +121,9 @@ final class CauseSearch {
             return List.of(
                     new Reason.WaitsForService(
                                     outcome.name(), service.get().resource(), service.get().until())
-                            .end());
+                            .asLeaf());
         boolean hasUnconfirmedFailure =
-                situation.alarms().stream()
+                situation.unconfirmedFailures().stream()
                         .anyMatch(it -> it.isOpen() && it.resource() == primitive);
         if ((outcome.change().isEmpty() && !hasUnconfirmedFailure)
                 || outcome.isStuck()
@@ -139,12 +139,12 @@ final class CauseSearch {
                         .filter(it -> it.is(Task.FENCE) && !it.isUnfencing())
                         .flatMap(it -> it.node().stream());
         for (Node node : awaited.distinct().filter(decided.analysis.fenced()::contains).toList())
-            found.add(new Reason.WaitsForFencing(name, node.name()).from(unfit(node)));
+            found.add(new Reason.WaitsForFencing(name, node.name()).causedBy(unfit(node)));
         for (Primitive other : decided.busy) {
             var pending = situation.of(other).pending().orElseThrow();
             var node = pending.node().name();
             var task = pending.task();
-            found.add(new Reason.WaitsForOperation(name, other.plainName(), task, node).end());
+            found.add(new Reason.WaitsForOperation(name, other.plainName(), task, node).asLeaf());
         }
         return found;
     }
@@ -152,7 +152,8 @@ final class CauseSearch {
     /// Returns the causes that keep the resource off the node.
     List<Cause> against(Primitive primitive, Node node) {
         var obstacles = new NodeObstacles(this, decided);
-        return ask(Topic.PLACE, primitive, Optional.of(node), () -> obstacles.of(primitive, node));
+        return runQuery(
+                Topic.PLACE, primitive, Optional.of(node), () -> obstacles.of(primitive, node));
     }
 
     /// Explains the role of an instance; empty unless it is promotable and has a node.
@@ -161,7 +162,7 @@ final class CauseSearch {
         if (!(instance.top() instanceof Clone clone) || !clone.isPromotable() || node.isEmpty())
             return List.of();
         var roles = new RoleCauses(this, decided);
-        return ask(Topic.ROLE, instance, node, () -> roles.of(instance, clone, node.get()));
+        return runQuery(Topic.ROLE, instance, node, () -> roles.of(instance, clone, node.get()));
     }
 
     /// Explains why the node can't run resources. A remote node is down for the reasons of its connection.
@@ -186,7 +187,7 @@ final class CauseSearch {
                         ? swap(it)
                         : List.of();
         if (!swap.isEmpty()) return swap;
-        var why = ask(Topic.HOLD, primitive, Optional.empty(), () -> held(hold));
+        var why = runQuery(Topic.HOLD, primitive, Optional.empty(), () -> held(hold));
         return List.of(kept(hold, why));
     }
 
@@ -210,7 +211,7 @@ final class CauseSearch {
                                 && !situation
                                         .currentNode(hold.resource())
                                         .equals(Optional.of(hold.node())))
-                .from(why);
+                .causedBy(why);
     }
 
     private List<Cause> held(FixedPlacement hold) {
@@ -218,7 +219,7 @@ final class CauseSearch {
             return situation.runningOn(node).stream()
                     .filter(it -> decided.analysis.displacing(it).contains(winner))
                     .flatMap(it -> decided.higherPriority(winner, it, node).stream())
-                    .map(Reason::end)
+                    .map(Reason::asLeaf)
                     .toList();
         Primitive related = hold.relatedResource().orElse(hold.resource());
         if (hold instanceof Hold it && it.reason() == HoldReason.Plain.DRAIN_STAY)
@@ -232,8 +233,8 @@ final class CauseSearch {
         return decided.without(hold).stream()
                 .map(earlier ->
                         new Reason.Spared(earlier.outcome(related))
-                                .from(
-                                        new CauseSearch(earlier, deepest - open.size())
+                                .causedBy(
+                                        new CauseSearch(earlier, maxDepth - open.size())
                                                 .outcomeCauses(related)))
                 .toList();
     }
@@ -255,17 +256,18 @@ final class CauseSearch {
                 if (!shortages.isEmpty() && !leaving.isEmpty())
                     return List.of(
                             new Reason.WaitsForRoom(name, target.name(), leaving)
-                                    .from(
+                                    .causedBy(
                                             List.of(
                                                     new Reason.NoRoom(
                                                                     name, target.name(), shortages)
-                                                            .end())));
+                                                            .asLeaf())));
             }
         return List.of();
     }
 
     private List<Cause> outcomeCauses(Primitive primitive) {
-        return ask(Topic.OUTCOME, primitive, Optional.empty(), () -> findOutcomeCauses(primitive));
+        return runQuery(
+                Topic.OUTCOME, primitive, Optional.empty(), () -> findOutcomeCauses(primitive));
     }
 
     private List<Cause> findOutcomeCauses(Primitive primitive) {
@@ -280,7 +282,7 @@ final class CauseSearch {
         if (decided.isLeftAlone(primitive) && outcome.before().isEmpty())
             found.addAll(own.failures(primitive));
         if (situation.of(primitive).startPending())
-            found.add(new Reason.Starting(outcome.name()).end());
+            found.add(new Reason.Starting(outcome.name()).asLeaf());
         for (Node node : situation.of(primitive).active())
             if (!assignment.of(node).isClean()
                     || (decided.isLeftAlone(primitive) && assignment.of(node).isDrained()))
@@ -325,14 +327,14 @@ final class CauseSearch {
     /// Adds why the resource's actions are necessary, or impossible.
     private List<Cause> ofActions(Primitive primitive, Outcome outcome, List<Cause> found) {
         if (decided.analysis.isRedefined(primitive) || outcome.is(Verb.RELOAD))
-            found.add(new Reason.DefinitionChanged(outcome.name()).end());
+            found.add(new Reason.DefinitionChanged(outcome.name()).asLeaf());
         if (!outcome.healthy()) found.addAll(own.quorum());
         var culprits =
                 decided.plan.of(primitive).stream()
                         .flatMap(it -> decided.plan.culprit(it).stream());
         if (outcome.disturbed() && culprits.anyMatch(PlannedAction::isUnfencing))
-            found.add(new Reason.Unfencing(outcome.name()).end());
-        if (decided.waits.concern(primitive)) {
+            found.add(new Reason.Unfencing(outcome.name()).asLeaf());
+        if (decided.waits.affects(primitive)) {
             found.addAll(decided.waits.causes(primitive));
             found.addAll(own.unmanaged(primitive));
         } else if (outcome.isStuck()
@@ -359,7 +361,7 @@ final class CauseSearch {
         if (outcome.isStuck()) found.addAll(own.tooFewInstances(primitive));
         var circle = ResourceLink.order(primitive, primitive, decided.index);
         if (outcome.isStuck() && found.isEmpty() && circle.isPresent())
-            found.add(new Reason.WaitsInVain(outcome.name(), outcome.name(), circle).end());
+            found.add(new Reason.WaitsInVain(outcome.name(), outcome.name(), circle).asLeaf());
         if (outcome.is(Verb.MOVE) && !outcome.isStuck()) found.addAll(notLive(primitive));
         return found;
     }
@@ -373,7 +375,7 @@ final class CauseSearch {
             return home.filter(it -> open.size() == 1 && assignment.of(it).isUsable()).stream()
                     .flatMap(it -> stays.preferredElsewhere(primitive, it).stream())
                     .findFirst()
-                    .map(it -> List.of(it.from(kept)))
+                    .map(it -> List.of(it.causedBy(kept)))
                     .orElse(kept);
         }
         var place = assignment.node(primitive);
@@ -386,7 +388,7 @@ final class CauseSearch {
             home.ifPresent(node -> found.addAll(unfit(node)));
         if (!home.equals(place)) home.ifPresent(nodes::add);
         else if (outcome.change().isEmpty())
-            decided.skippedMove(primitive).ifPresent(it -> found.add(it.end()));
+            decided.skippedMove(primitive).ifPresent(it -> found.add(it.asLeaf()));
         if (place.isEmpty()) {
             // Where other instances run, this one is not missed.
             var free = new ArrayList<>(decided.nodesFor(primitive));
@@ -429,7 +431,7 @@ final class CauseSearch {
                                                     ? "is mounted"
                                                     : "runs")
                             : cold.because().reason();
-            found.add(new Reason.NotLive(name, detail, isUnset && primitive.isVm()).end());
+            found.add(new Reason.NotLive(name, detail, isUnset && primitive.isVm()).asLeaf());
         }
         if (!primitive.isVm()) return found;
         for (Colocation colocation : decided.index.primaries(primitive))
@@ -439,10 +441,10 @@ final class CauseSearch {
                     && clone.copies().promotedMax() == 1)
                 found.add(
                         new Reason.PromotedOnce(name, clone.baseId(), ResourceLink.of(colocation))
-                                .end());
+                                .asLeaf());
         if (decided.inventory.policy().has(Behavior.HOLD_WITHOUT_CONSENT)
                 && primitive.onDrain() == OnDrain.RELOCATE)
-            found.add(new Reason.MayRelocate(name).end());
+            found.add(new Reason.MayRelocate(name).asLeaf());
         return found;
     }
 
@@ -450,12 +452,12 @@ final class CauseSearch {
     ///
     /// @param isUnexplained whether to consider also resources that the reasons of its actions don't name
     private List<Cause> others(Primitive primitive, boolean isUnexplained) {
-        var suspects = decided.analysis.culprits(primitive, isUnexplained);
+        var suspects = decided.analysis.possibleCauses(primitive, isUnexplained);
         var here = new ArrayList<>(situation.of(primitive).active());
         assignment.node(primitive).ifPresent(here::add);
         var concerned =
                 suspects.filter(other -> open.stream().noneMatch(it -> it.resource() == other))
-                        .filter(this::isRemarkable)
+                        .filter(this::isPossibleCause)
                         .toList();
         if (concerned.isEmpty()) return List.of();
         // Of the instances of one clone, that on the same node is the likeliest.
@@ -472,12 +474,14 @@ final class CauseSearch {
                 && other.top() instanceof Clone partner
                 && clone != partner
                 && !clone.copies().interleave())
-            why.add(new Reason.NotInterleaved(clone.configuredId(), partner.configuredId()).end());
+            why.add(
+                    new Reason.NotInterleaved(clone.configuredId(), partner.configuredId())
+                            .asLeaf());
         why.addAll(outcomeCauses(other));
         return List.of(new Cause(follows(primitive, other), why));
     }
 
-    private boolean isRemarkable(Primitive primitive) {
+    private boolean isPossibleCause(Primitive primitive) {
         Outcome outcome = decided.outcome(primitive);
         if (outcome.change().isPresent()) return true;
         if (outcome.before().isEmpty()) return !primitive.isRemoved();

@@ -90,10 +90,10 @@ final class DecidedPlan {
         return rounds.stream()
                 .takeWhile(round -> !round.assignment().holds().all().contains(hold))
                 .reduce((_, later) -> later)
-                .map(round -> earlier.computeIfAbsent(round, this::givenUp));
+                .map(round -> earlier.computeIfAbsent(round, this::discardedPlan));
     }
 
-    private DecidedPlan givenUp(ImpactAnalysis round) {
+    private DecidedPlan discardedPlan(ImpactAnalysis round) {
         return new DecidedPlan(round, rounds, round.stuckActions(), Outcome.Status.WOULD_HAPPEN);
     }
 
@@ -119,7 +119,8 @@ final class DecidedPlan {
                                 it.leader().top().id(),
                                 it.target().name(),
                                 it.spared().top().id(),
-                                ScorePart.wishes(assignment.scores(it.leader()), it.target())));
+                                ScorePart.positiveConstraints(
+                                        assignment.scores(it.leader()), it.target())));
     }
 
     /// Returns a reason if the priorities explain why the winner gets the place of the loser.
@@ -182,7 +183,7 @@ final class DecidedPlan {
                 arrives || keepsRunning,
                 analysis.interrupts(primitive) || done.contains(Task.DEMOTE),
                 Optional.ofNullable(changes.get(primitive.id())),
-                waits.concern(primitive) ? Outcome.Status.NEVER_BEGINS : status);
+                waits.affects(primitive) ? Outcome.Status.NEVER_BEGINS : status);
     }
 
     static List<NodeName> names(Collection<Node> nodes) {

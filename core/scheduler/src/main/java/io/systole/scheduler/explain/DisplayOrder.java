@@ -18,13 +18,13 @@ final class DisplayOrder {
     private DisplayOrder() {}
 
     static List<Resource> of(Clone clone, Situation situation, Assignment assignment) {
-        if (!isLookedFor(clone, situation, assignment)) return assignment.instances(clone);
+        if (!isProbed(clone, situation, assignment)) return assignment.instances(clone);
         var instances = new ArrayList<>(clone.children());
         instances.sort(Comparator.comparingInt(instance -> instance.instanceNumber().orElse(0)));
         return instances;
     }
 
-    private static boolean isLookedFor(Clone clone, Situation situation, Assignment assignment) {
+    private static boolean isProbed(Clone clone, Situation situation, Assignment assignment) {
         if (clone.parent().filter(Bundle.class::isInstance).isPresent()) return false;
         if (!situation.inventory().options().startupProbes()) return false;
         for (Node node : situation.inventory().nodes()) {

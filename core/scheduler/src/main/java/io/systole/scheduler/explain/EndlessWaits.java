@@ -16,7 +16,7 @@ import java.util.Set;
 /// Explains planned actions that will never begin, because in the end they wait for themselves.
 record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIndex constraints) {
 
-    boolean concern(Primitive resource) {
+    boolean affects(Primitive resource) {
         return first(resource).isPresent();
     }
 
@@ -33,7 +33,7 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
 
     /// Returns the chain of waiting resources that starts at this one; empty if it waits for nothing impossible.
     List<Cause> causes(Primitive resource) {
-        var way = first(resource).map(this::way).orElse(List.of());
+        var way = first(resource).map(this::waitChain).orElse(List.of());
         if (way.size() == 1) way = List.of(resource, resource);
         List<Cause> rest = List.of();
         for (int i = way.size() - 1; i > 0; i--) {
@@ -43,13 +43,13 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
                     ResourceLink.order(other, waiting, constraints)
                             .or(() -> ResourceLink.order(waiting, other, constraints));
             var link = new Reason.WaitsInVain(waiting.plainName(), other.plainName(), bond);
-            if (!Cause.reasons(rest).contains(link)) rest = List.of(link.from(rest));
+            if (!Cause.reasons(rest).contains(link)) rest = List.of(link.causedBy(rest));
         }
         return rest;
     }
 
     /// Follows each action to the one it waits for, and returns their resources until one repeats.
-    private List<Resource> way(PlannedAction start) {
+    private List<Resource> waitChain(PlannedAction start) {
         var way = new ArrayList<Resource>();
         var seen = new HashSet<PlannedAction>();
         Optional<PlannedAction> at = Optional.of(start);

@@ -79,8 +79,8 @@ public final class Explanation {
     }
 
     /// Returns where the plan falls short of what the CIB asks for.
-    public List<CopyLimitWarning> shortfalls() {
-        return CopyLimitWarning.of(situation.inventory(), assignment);
+    public List<PlanLimitWarning> shortfalls() {
+        return PlanLimitWarning.of(situation.inventory(), assignment);
     }
 
     /// Returns the configuration changes of running resources that are not acted on, because only secrets differ and these may be
@@ -153,7 +153,11 @@ public final class Explanation {
         var causes = new ArrayList<>(search.of(primitive));
         causes.addAll(search.delays(primitive));
         var inconclusive =
-                situation.of(primitive).change().doubt().filter(_ -> !drift.needsCheck(primitive));
+                situation
+                        .of(primitive)
+                        .change()
+                        .doubt()
+                        .filter(_ -> !drift.needsChangeMonitor(primitive));
         String name = primitive.plainName();
         if (inconclusive.isPresent())
             causes.addFirst(
@@ -162,22 +166,22 @@ public final class Explanation {
                             .rejection()
                             .<Reason>map(words -> new Reason.ChangeRejected(name, words))
                             .orElseGet(() -> new Reason.ChangeKept(name, false))
-                            .end());
-        else if (drift.isReplaced(primitive)) causes.add(new Reason.ChangeNotKept(name).end());
-        else if (drift.needsCheck(primitive) && !decided().outcome(primitive).disturbed())
-            causes.add(new Reason.ChangeKept(name, false).end());
+                            .asLeaf());
+        else if (drift.isReplaced(primitive)) causes.add(new Reason.ChangeNotKept(name).asLeaf());
+        else if (drift.needsChangeMonitor(primitive) && !decided().outcome(primitive).disturbed())
+            causes.add(new Reason.ChangeKept(name, false).asLeaf());
         causes.addAll(new ApparentObstacles(decided()).of(primitive));
-        for (UnconfirmedFailure failure : situation.alarms())
+        for (UnconfirmedFailure failure : situation.unconfirmedFailures())
             if (failure.resource() == primitive
                     && UnconfirmedFailureState.of(failure)
                             instanceof UnconfirmedFailureState.Open open)
                 causes.addFirst(
-                        new Reason.AskedAgain(open.resource(), open.node(), open.words()).end());
+                        new Reason.AskedAgain(open.resource(), open.node(), open.words()).asLeaf());
         var activity = situation.of(primitive);
         activity.health()
                 .failure()
                 .filter(_ -> activity.isActive())
-                .map(it -> new Reason.Unhealthy(name, it.host(), it.because()).end())
+                .map(it -> new Reason.Unhealthy(name, it.host(), it.because()).asLeaf())
                 .ifPresent(
                         decided().outcome(primitive).change().isEmpty() || activity.failed()
                                 ? causes::addFirst
@@ -185,8 +189,8 @@ public final class Explanation {
         if (Cause.reasons(causes).stream().noneMatch(Reason.Requested.class::isInstance))
             primitive
                     .meta(LocationOrigins.NOTE)
-                    .ifPresent(
-                            note -> causes.add(new Reason.Note(primitive.plainName(), note).end()));
+                    .ifPresent(note ->
+                            causes.add(new Reason.Note(primitive.plainName(), note).asLeaf()));
         return new Why(decided().outcome(primitive), causes);
     }
 
@@ -278,19 +282,19 @@ public final class Explanation {
     /// and planned changes that never begin.
     public List<Why> interruptions() {
         return primitives()
-                .filter(this::isSurprise)
+                .filter(this::isUnexpected)
                 .map(this::why)
                 .sorted(Comparator.comparing(Why::resource, NaturalOrder.INSTANCE))
                 .toList();
     }
 
-    private boolean isSurprise(Primitive primitive) {
-        if (decided().waits.concern(primitive)) return true;
+    private boolean isUnexpected(Primitive primitive) {
+        if (decided().waits.affects(primitive)) return true;
         var verb = decided().outcome(primitive).change().map(ResourceChange::verb);
         if (verb.filter(it -> it.interrupts() && it != ResourceChange.Verb.RECOVER).isEmpty())
             return false;
         return primitive.isMigratable()
-                || analysis.culprits(primitive, false).anyMatch(Primitive::isMigratable);
+                || analysis.possibleCauses(primitive, false).anyMatch(Primitive::isMigratable);
     }
 
     /// Returns every score that placement used, in the order of use and in the format of `crm_simulate`.

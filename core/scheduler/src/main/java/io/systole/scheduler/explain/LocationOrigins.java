@@ -47,13 +47,13 @@ final class LocationOrigins {
         if (part.kind() != ScorePart.Kind.LOCATION) return List.of();
         if (part.isHealth()) return health(node);
         if (part.by().startsWith(DRBD))
-            return List.of(new Reason.DrbdFence(part.by(), node.name()).end());
+            return List.of(new Reason.DrbdFence(part.by(), node.name()).asLeaf());
         if (!(index.definition(part.by()).orElse(null) instanceof LocationDefinition location))
             return List.of();
         String resource = location.attribute("rsc", "");
         var note = inventory.resource(resource).flatMap(it -> it.meta(NOTE));
         return RequestedLocation.of(location)
-                .map(it -> List.of(new Reason.Requested(resource, it, note).end()))
+                .map(it -> List.of(new Reason.Requested(resource, it, note).asLeaf()))
                 .orElseGet(() -> rule(location, node, true));
     }
 
@@ -83,7 +83,7 @@ final class LocationOrigins {
                                                         !nodeScore.score().isNegative())
                                                 .map(nodeScore -> nodeScore.node().name())
                                                 .toList())
-                                .end())
+                                .asLeaf())
                 .toList();
     }
 
@@ -126,7 +126,7 @@ final class LocationOrigins {
                 later.filter(it -> applies != RuleEvaluator.passes(rule, at.apply(it))).findFirst();
         return List.of(
                 new Reason.Rule(location.id(), node.name(), applies, RuleText.of(rule), until)
-                        .from(
+                        .causedBy(
                                 tests(rule).stream()
                                         .map(it -> attribute(node, it.name(), it.value()))
                                         .toList()));
@@ -180,8 +180,8 @@ final class LocationOrigins {
                 new Reason.Attribute(
                         node.name(), name, node.attribute(name), List.copyOf(others), writer(name));
         if (inventory.nodes().stream().anyMatch(it -> it.attribute(name).isPresent()))
-            return found.end();
+            return found.asLeaf();
         var alike = new SpellingSuggestion(node.attributes().keySet()).nearest(name).stream();
-        return found.from(alike.map(it -> new Reason.SimilarAttribute(it).end()).toList());
+        return found.causedBy(alike.map(it -> new Reason.SimilarAttribute(it).asLeaf()).toList());
     }
 }

@@ -36,7 +36,7 @@ record NodeChoiceExplainer(DecidedPlan decided) {
         var why = new CauseSearch(decided).of(primitive);
         return List.of(
                 new Reason.Prevented(primitive.plainName(), node.name(), Cause.sentences(why))
-                        .from(why));
+                        .causedBy(why));
     }
 
     /// Answers for the resource with exactly this id, or else for the instances that share it as their base id.

@@ -61,7 +61,7 @@ final class NodeObstacles {
     List<Cause> of(Primitive primitive, Node node) {
         var found = new ArrayList<>(own.of(primitive));
         if (decided.isLeftAlone(primitive) || primitive.isRemoved()) return found;
-        if (search.isFollowing() && primitive.targetRole() == Role.STOPPED) return found;
+        if (search.isNested() && primitive.targetRole() == Role.STOPPED) return found;
         found.addAll(search.unfit(node));
         var unfit = decided.situation.of(primitive).unfit();
         // After a failed start, the defect is its likely cause.
@@ -74,7 +74,7 @@ final class NodeObstacles {
                                     primitive.plainName(),
                                     node.name(),
                                     unfit.describe(node, "there"))
-                            .end());
+                            .asLeaf());
         if (assignment.holds().of(primitive).isPresent())
             return found.isEmpty() ? search.kept(primitive) : found;
         var bans = bans(primitive, node);
@@ -110,7 +110,7 @@ final class NodeObstacles {
         var found = new ArrayList<>(search.unfit(node));
         found.addAll(bans(named.collective(), node));
         if (found.isEmpty())
-            found.add(new Reason.AllInstancesPlaced(named.name(), named.most()).end());
+            found.add(new Reason.AllInstancesPlaced(named.name(), named.most()).asLeaf());
         return found;
     }
 
@@ -148,32 +148,34 @@ final class NodeObstacles {
             case ROLE -> shallStop(resource, node);
             case TICKET -> List.of(); // The same on all nodes, and among its own causes.
             case SHUTDOWN_LOCK ->
-                    List.of(new Reason.LockedElsewhere(name, new NodeName(part.by())).end());
+                    List.of(new Reason.LockedElsewhere(name, new NodeName(part.by())).asLeaf());
             case NOT_NAMED -> confined(resource, node);
             case CAPACITY -> List.of(new RoomCauses(decided).of(resource, node));
             case COLOCATION, PARTNER -> isFit ? partners(resource, node, banned) : List.of();
             case HOLD -> isFit ? held(resource, node, banned) : List.of();
             case INSTANCE -> isFit ? instances(resource, node) : List.of();
             case NOT_FOR_REMOTE_NODES, BUNDLE ->
-                    List.of(new Reason.NoNodeForIt(name, node.name(), node.isInsideBundle()).end());
-            case NODE, STICKINESS, KEPT, PROMOTION -> isFit ? List.of(banned.end()) : List.of();
+                    List.of(
+                            new Reason.NoNodeForIt(name, node.name(), node.isInsideBundle())
+                                    .asLeaf());
+            case NODE, STICKINESS, KEPT, PROMOTION -> isFit ? List.of(banned.asLeaf()) : List.of();
         };
     }
 
     private List<Cause> confined(Resource resource, Node node) {
         List<Cause> exclusive = origins.exclusive(resource);
         return exclusive.isEmpty()
-                ? List.of(new Reason.NotNamed(resource.plainName(), node.name()).end())
+                ? List.of(new Reason.NotNamed(resource.plainName(), node.name()).asLeaf())
                 : exclusive;
     }
 
     private Cause notConsidered(Resource resource, Node node) {
         if (node.isInsideBundle() || decided.inventory.options().symmetric())
             return new Reason.NoNodeForIt(resource.plainName(), node.name(), node.isInsideBundle())
-                    .end();
+                    .asLeaf();
         var why = new ArrayList<>(origins.unmet(resource, node));
         why.add(OwnCauses.option("symmetric-cluster", "false"));
-        return new Reason.NotNamed(resource.plainName(), node.name()).from(why);
+        return new Reason.NotNamed(resource.plainName(), node.name()).causedBy(why);
     }
 
     /// Returns the failures on the node, or else those elsewhere, of which one was so severe that it counts everywhere.
@@ -192,7 +194,7 @@ final class NodeObstacles {
                         : stopsOnDrain ? OwnCauses.setting(resource, "on-drain") : List.of();
         return why.isEmpty()
                 ? why
-                : List.of(new Reason.Disabled(resource.plainName(), false).from(why));
+                : List.of(new Reason.Disabled(resource.plainName(), false).causedBy(why));
     }
 
     private List<Cause> tooManyFailures(String id, Node node) {
@@ -209,7 +211,8 @@ final class NodeObstacles {
         int count = decided.situation.failCount(failed, node);
         int most = failed.options().migrationThreshold();
         return List.of(
-                new Reason.TooManyFailures(failed.plainName(), node.name(), count, most).from(why));
+                new Reason.TooManyFailures(failed.plainName(), node.name(), count, most)
+                        .causedBy(why));
     }
 
     private List<Cause> instances(Resource instance, Node node) {
@@ -218,13 +221,13 @@ final class NodeObstacles {
         var copies = NamedInstances.of(whole);
         int there = (int) copies.all().stream().filter(it -> decided.isPlaced(it, node)).count();
         if (there > 0)
-            return List.of(new Reason.NodeIsFull(copies.name(), node.name(), there).end());
+            return List.of(new Reason.NodeIsFull(copies.name(), node.name(), there).asLeaf());
         List<Cause> ofAll = whole == instance ? List.of() : bans(whole, node);
         boolean areAllPlaced =
                 copies.all().stream().filter(it -> assignment.node(it).isPresent()).count()
                         >= copies.most();
         return ofAll.isEmpty() && areAllPlaced
-                ? List.of(new Reason.AllInstancesPlaced(copies.name(), copies.most()).end())
+                ? List.of(new Reason.AllInstancesPlaced(copies.name(), copies.most()).asLeaf())
                 : ofAll;
     }
 
@@ -233,7 +236,7 @@ final class NodeObstacles {
         for (Holds.Ban ban : assignment.holds().bans()) {
             if (ban.resource() != resource || ban.node() != node) continue;
             if (ban.reason() instanceof BanReason.Unfit(var defect))
-                found.add(new Reason.HostUnfit(resource.plainName(), node.name(), defect).end());
+                found.add(new Reason.HostUnfit(resource.plainName(), node.name(), defect).asLeaf());
             if (ban.reason() instanceof BanReason.DiskOutdated(var disk))
                 found.add(
                         new Reason.DiskOutdated(
@@ -241,16 +244,16 @@ final class NodeObstacles {
                                         disk.target(),
                                         disk.defined(),
                                         disk.used())
-                                .end());
+                                .asLeaf());
             if (ban.reason() instanceof BanReason.Displaced)
-                found.add(banned.from(new RoomCauses(decided).newcomers(resource, node)));
+                found.add(banned.causedBy(new RoomCauses(decided).newcomers(resource, node)));
             if (ban.reason() instanceof BanReason.Shutdown)
                 found.add(
                         new Reason.NotLive(resource.plainName(), ban.reason().describe(), false)
-                                .end());
+                                .asLeaf());
             ban.reason().relatedResource().map(search::kept).ifPresent(found::addAll);
         }
-        return found.isEmpty() ? List.of(banned.end()) : found;
+        return found.isEmpty() ? List.of(banned.asLeaf()) : found;
     }
 
     // ---- Colocations.
@@ -265,7 +268,7 @@ final class NodeObstacles {
                         ? decided.index.primaries(resource)
                         : decided.index.dependents(resource)) {
             if (!colocation.id().equals(id)) continue;
-            if (search.isAsking(isDependent ? colocation.primary() : colocation.dependent(), node))
+            if (search.isOnPath(isDependent ? colocation.primary() : colocation.dependent(), node))
                 leadsBack = true;
             else
                 found.addAll(
@@ -273,7 +276,7 @@ final class NodeObstacles {
                                 ? primary(resource, node, colocation)
                                 : dependent(resource, node, colocation));
         }
-        return found.isEmpty() && !leadsBack ? List.of(banned.end()) : found;
+        return found.isEmpty() && !leadsBack ? List.of(banned.asLeaf()) : found;
     }
 
     /// Explains how the colocation's primary keeps the resource off the node; empty if the colocation is met there.
@@ -291,13 +294,14 @@ final class NodeObstacles {
             if (role.isEmpty() || role.get() == assignment.nextRole(part))
                 host(part).ifPresent(where::add);
         if (apart != where.contains(node)) return List.of();
-        if (apart) return List.of(new Reason.PartnerThere(name, node.name(), other, bond).end());
+        if (apart) return List.of(new Reason.PartnerThere(name, node.name(), other, bond).asLeaf());
         var there = parts.stream().filter(it -> host(it).equals(Optional.of(node)));
         var instance = there.filter(it -> it.top().options().promotable()).findFirst();
         var why = instance.map(search::role).orElseGet(() -> of(NamedInstances.of(partner), node));
         var nodes = DecidedPlan.names(where);
         return List.of(
-                new Reason.PartnerElsewhere(name, node.name(), other, bond, role, nodes).from(why));
+                new Reason.PartnerElsewhere(name, node.name(), other, bond, role, nodes)
+                        .causedBy(why));
     }
 
     /// Returns the assigned node. A resource in a bundle counts as running where its container does.
@@ -343,7 +347,7 @@ final class NodeObstacles {
         Score there = scores.of(other);
         if (here.compareTo(there) < 0) {
             var contra = ScorePart.of(scores, other);
-            var why = new ArrayList<>(pull(primitive, contra, other));
+            var why = new ArrayList<>(originsOfPoints(primitive, contra, other));
             why.addAll(
                     origins
                             .of(pro.stream().filter(it -> isInferior(it, contra)).toList(), node)
@@ -354,7 +358,7 @@ final class NodeObstacles {
                             .toList());
             return Optional.of(
                     new Reason.Outweighed(name, node.name(), other.name(), here, there, pro, contra)
-                            .from(why));
+                            .causedBy(why));
         }
         if (barred || scores.of(node).isMinusInfinity()) return Optional.empty();
         var skipped =
@@ -366,16 +370,17 @@ final class NodeObstacles {
                                     it.resource(),
                                     node.name(),
                                     it.partner(),
-                                    ScorePart.wishes(scores, node))
-                            .end());
+                                    ScorePart.positiveConstraints(scores, node))
+                            .asLeaf());
         if (!here.equals(there))
-            return Optional.of(new Reason.PlacedEarlier(name, other.name()).end());
+            return Optional.of(new Reason.PlacedEarlier(name, other.name()).asLeaf());
         var by = tieBreak(primitive, other);
         boolean isTied =
                 by == Reason.TieBreak.STAYS
                         && Score.of(primitive.options().stickiness()).isInfinity();
         List<Cause> why = isTied ? OwnCauses.setting(primitive, "resource-stickiness") : List.of();
-        return Optional.of(new Reason.Tied(name, node.name(), other.name(), there, by).from(why));
+        return Optional.of(
+                new Reason.Tied(name, node.name(), other.name(), there, by).causedBy(why));
     }
 
     /// Whether the part is negative, or gives its node fewer points than it gives the other one.
@@ -388,7 +393,7 @@ final class NodeObstacles {
     }
 
     /// Returns the origins of the points for a node, including those that dependents have passed on.
-    List<Cause> pull(Resource resource, List<ScorePart> parts, Node node) {
+    List<Cause> originsOfPoints(Resource resource, List<ScorePart> parts, Node node) {
         var found = new ArrayList<>(origins.of(parts, node));
         var handedOn =
                 parts.stream()
@@ -399,10 +404,10 @@ final class NodeObstacles {
         for (Colocation colocation : decided.index.dependents(resource)) {
             if (!handedOn.contains(colocation.id())) continue;
             for (Primitive partner : colocation.dependent().top().primitives()) {
-                var wanted = ScorePart.wishes(assignment.scores(partner), node);
+                var wanted = ScorePart.positiveConstraints(assignment.scores(partner), node);
                 var stays = new Reason.Stays(partner.plainName(), node.name(), wanted, true);
                 if (partner != resource && !wanted.isEmpty())
-                    found.add(stays.from(origins.of(wanted, node)));
+                    found.add(stays.causedBy(origins.of(wanted, node)));
             }
         }
         return found;

@@ -59,27 +59,29 @@ final class OwnCauses {
         if (activity.migration() instanceof MigrationState.Unseen unseen)
             return List.of(
                     new Reason.UnseenOnTarget(name, unseen.target().name(), detail)
-                            .from(failures(primitive, unseen.target())));
+                            .causedBy(failures(primitive, unseen.target())));
         if (activity.migration() instanceof MigrationState.Stray it)
-            return List.of(new Reason.Stray(name, DecidedPlan.names(it.reporters()), detail).end());
+            return List.of(
+                    new Reason.Stray(name, DecidedPlan.names(it.reporters()), detail).asLeaf());
         if (activity.migration() instanceof MigrationState.StillCopying it)
             return List.of(
                     new Reason.StillCopying(name, it.source().name(), it.target().name(), detail)
-                            .end());
-        if (activity.isLocationUncertain()) return List.of(new Reason.InDoubt(name).end());
+                            .asLeaf());
+        if (activity.isLocationUncertain()) return List.of(new Reason.InDoubt(name).asLeaf());
         var found = new ArrayList<Cause>();
         for (Node node : activity.active())
             if (situation.of(node).maintenance() && !situation.of(node).online())
-                found.add(new Reason.MayStillRun(name, node.name(), true).end());
-        if (primitive.isRemoved()) found.add(new Reason.Removed(name).end());
+                found.add(new Reason.MayStillRun(name, node.name(), true).asLeaf());
+        if (primitive.isRemoved()) found.add(new Reason.Removed(name).asLeaf());
         if (activity.blocked())
             found.add(
                     blockedByMigration(primitive)
-                            .orElseGet(() -> new Reason.Blocked(name).from(blockade(primitive))));
+                            .orElseGet(() ->
+                                    new Reason.Blocked(name).causedBy(blockCauses(primitive))));
         if (!assignment.isManaged(primitive)) found.addAll(unmanaged(primitive));
-        if (inventory.options().stopAll()) found.add(new Reason.EverythingStopped().end());
+        if (inventory.options().stopAll()) found.add(new Reason.EverythingStopped().asLeaf());
         if (primitive.targetRole() == Role.STOPPED)
-            found.add(new Reason.Disabled(name, true).from(setting(primitive, "target-role")));
+            found.add(new Reason.Disabled(name, true).causedBy(setting(primitive, "target-role")));
         found.addAll(tickets(primitive));
         return found;
     }
@@ -101,7 +103,7 @@ final class OwnCauses {
                                                 && !it.task().equals(Task.STOP))
                                 .isPresent())
                 .map(node ->
-                        new Reason.MayStillRun(primitive.plainName(), node.name(), false).end())
+                        new Reason.MayStillRun(primitive.plainName(), node.name(), false).asLeaf())
                 .toList();
     }
 
@@ -122,10 +124,10 @@ final class OwnCauses {
                 .map(it ->
                         new Reason.BlockedByMigration(
                                         primitive.plainName(), it.likely(), it.other())
-                                .from(failures(primitive)));
+                                .causedBy(failures(primitive)));
     }
 
-    private List<Cause> blockade(Primitive primitive) {
+    private List<Cause> blockCauses(Primitive primitive) {
         var found = new ArrayList<>(problems(primitive));
         if (found.isEmpty())
             primitive.topIncludingBundle().forEachPrimitive(other -> found.addAll(problems(other)));
@@ -158,15 +160,15 @@ final class OwnCauses {
             why.addAll(setting(owner, name));
         String value = primitive.meta(name).orElse("");
         if (owner != primitive && !value.isEmpty())
-            why.add(new Reason.Leftover(primitive.baseId(), name, value, owner.baseId()).end());
+            why.add(new Reason.Leftover(primitive.baseId(), name, value, owner.baseId()).asLeaf());
         if (primitive.isRemoved() && !options.stopRemoved())
             why.add(option("stop-orphan-resources", "false"));
         var found = new ArrayList<Cause>();
         var node = situation.currentNode(primitive).map(Node::name);
         if (!why.isEmpty())
-            found.add(new Reason.Unmanaged(primitive.plainName(), maintenance, node).from(why));
+            found.add(new Reason.Unmanaged(primitive.plainName(), maintenance, node).causedBy(why));
         if (options.fencingEnabled() && !inventory.hasFenceDevice())
-            found.add(new Reason.NoFenceDevice().end());
+            found.add(new Reason.NoFenceDevice().asLeaf());
         return found;
     }
 
@@ -178,7 +180,7 @@ final class OwnCauses {
                         .findFirst()
                         .map(Resource::baseId);
         return resource.meta(name).stream()
-                .map(value -> new Reason.Setting(owner, name, value).end())
+                .map(value -> new Reason.Setting(owner, name, value).asLeaf())
                 .toList();
     }
 
@@ -208,7 +210,7 @@ final class OwnCauses {
     }
 
     static Cause option(String name, String value) {
-        return new Reason.Option(name, value).end();
+        return new Reason.Option(name, value).asLeaf();
     }
 
     /// Returns why the resource needs recovery: it has failed, or is active more than once.
@@ -225,7 +227,7 @@ final class OwnCauses {
                 hasUnfinishedMigration(primitive, nodes)
                         ? new Reason.ActiveOnBothEnds(primitive.plainName(), nodes)
                         : new Reason.ActiveTwice(primitive.plainName(), nodes, primitive.isVm());
-        found.add(twice.end());
+        found.add(twice.asLeaf());
         return found;
     }
 
@@ -265,7 +267,7 @@ final class OwnCauses {
     private Cause failure(FailedOperation failed) {
         var entry = failed.entry();
         if (lacksFencing(failed))
-            return new Reason.NeedsFencing(failed.resource().plainName()).end();
+            return new Reason.NeedsFencing(failed.resource().plainName()).asLeaf();
         String result =
                 ExecutionStatus.of(entry.status())
                         .filter(it -> it != ExecutionStatus.DONE)
@@ -283,7 +285,7 @@ final class OwnCauses {
                 entry.attribute("exit-reason").filter(it -> !it.isBlank()).map(withoutSecrets);
         String name = failed.resource().plainName();
         var task = entry.isProbe() ? TaskName.of("probe") : entry.task();
-        return new Reason.Failure(name, failed.node().name(), task, result, exitReason).end();
+        return new Reason.Failure(name, failed.node().name(), task, result, exitReason).asLeaf();
     }
 
     /// Whether dlm has failed because fencing is disabled. Its agent reports that as a wrong configuration, without a message.
@@ -311,9 +313,9 @@ final class OwnCauses {
                                                 Task.MIGRATE_TO,
                                                 failed.error().map(withoutSecrets).orElseThrow(),
                                                 Optional.empty())
-                                        .end());
+                                        .asLeaf());
             var reason = new Reason.MigrationFailed(resource.id(), to, failed.failures(), until);
-            if (wanted.test(failed)) found.add(reason.from(why));
+            if (wanted.test(failed)) found.add(reason.causedBy(why));
         }
         return found;
     }
@@ -329,7 +331,7 @@ final class OwnCauses {
         var state = situation.tickets().get(ticket);
         return new Reason.TicketMissing(
                         resource.plainName(), ticket, state != null && state.isGranted())
-                .end();
+                .asLeaf();
     }
 
     /// Reports the loss of quorum; empty if there is quorum, or none is needed.
@@ -343,7 +345,7 @@ final class OwnCauses {
         return List.of(
                 new Reason.NoQuorum(
                                 DecidedPlan.names(missing), policy.name().toLowerCase(Locale.ROOT))
-                        .end());
+                        .asLeaf());
     }
 
     /// Explains why the node can't run anything; empty if it can.
@@ -359,11 +361,11 @@ final class OwnCauses {
         if (condition.standbyOnFail() && why.isEmpty())
             why.addAll(failures(failed -> failed.node() == node));
         if (condition.unclean() && !situation.canFence(node)) why.addAll(quorum());
-        condition.fencing().ifPresent(demand -> why.addAll(behind(demand.reason(), node)));
+        condition.fencing().ifPresent(demand -> why.addAll(fencingCauses(demand.reason(), node)));
         return List.of(unfit(node, state(condition), why));
     }
 
-    private List<Cause> behind(FencingReason reason, Node node) {
+    private List<Cause> fencingCauses(FencingReason reason, Node node) {
         return switch (reason) {
             case FencingReason.Failed(var resource) -> failures(resource, node);
             case FencingReason.FailedUnderWatchdog(var resource) -> failures(resource, node);
@@ -380,7 +382,7 @@ final class OwnCauses {
                         .fencing()
                         .filter(_ -> state == Reason.NodeState.UNCLEAN)
                         .map(it -> it.reason().words());
-        return new Reason.NodeUnfit(node.name(), state, detail, condition.online()).from(why);
+        return new Reason.NodeUnfit(node.name(), state, detail, condition.online()).causedBy(why);
     }
 
     private static Reason.NodeState state(NodeCondition condition) {

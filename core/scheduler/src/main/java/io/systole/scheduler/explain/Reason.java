@@ -23,13 +23,13 @@ public sealed interface Reason {
     }
 
     /// Returns this reason as a cause that has these causes.
-    default Cause from(List<Cause> causes) {
+    default Cause causedBy(List<Cause> causes) {
         return new Cause(this, causes);
     }
 
     /// Returns this reason as a leaf of the tree of causes.
-    default Cause end() {
-        return from(List.of());
+    default Cause asLeaf() {
+        return causedBy(List.of());
     }
 
     // ---- The node.
@@ -412,7 +412,7 @@ public sealed interface Reason {
     }
 
     /// Whether it is unknown where the resource runs, so that no change of the configuration helps.
-    default boolean isDoubt() {
+    default boolean isInDoubt() {
         return this instanceof InDoubt
                 || this instanceof StillCopying
                 || this instanceof UnseenOnTarget

@@ -37,13 +37,13 @@ final class RoleCauses {
         if (clone.copies().promotedMax() == 0)
             return List.of(
                     new Reason.Setting(Optional.of(clone.configuredId()), "promoted-max", "0")
-                            .end());
+                            .asLeaf());
         var skipped =
                 clone.primitives().stream()
                         .flatMap(it -> decided.skippedMove(it).stream())
                         .filter(it -> it.node().equals(node.name()))
                         .findFirst();
-        if (skipped.isPresent()) return List.of(skipped.get().end());
+        if (skipped.isPresent()) return List.of(skipped.get().asLeaf());
         var found = new ArrayList<>(own.quorum());
         found.addAll(search.unfit(node));
         found.addAll(own.problems(instance));
@@ -55,7 +55,7 @@ final class RoleCauses {
         for (Colocation colocation : decided.index.primaries(instance))
             if (colocation.dependentRole() == Role.PROMOTED
                     && colocation.score().isMandatory()
-                    && !search.isAsking(colocation.primary(), node))
+                    && !search.isOnPath(colocation.primary(), node))
                 found.addAll(obstacles.primary(clone, node, colocation));
         if (rank(instance).isNegative()) {
             scores(instance, node).stream()
@@ -89,16 +89,16 @@ final class RoleCauses {
         var why = new ArrayList<>(search.kept(rival));
         why.addAll(scores(rival, other));
         why.addAll(scores(instance, node));
-        var wanted = ScorePart.wishes(assignment.scores(clone), other);
+        var wanted = ScorePart.positiveConstraints(assignment.scores(clone), other);
         if (!wanted.isEmpty())
             why.add(
                     new Reason.Stays(clone.baseId(), other.name(), wanted, true)
-                            .from(new LocationOrigins(decided).of(wanted, other)));
+                            .causedBy(new LocationOrigins(decided).of(wanted, other)));
         String name = clone.configuredId();
         int most = clone.copies().promotedMax();
         Score best = rank(rival);
         return new Reason.Outranked(name, node.name(), other.name(), rank(instance), best, most)
-                .from(why);
+                .causedBy(why);
     }
 
     /// Returns the agent's promotion scores and the locations for the promoted role.
@@ -111,15 +111,15 @@ final class RoleCauses {
                         .filter(it -> it.score().isPresent())
                         .toList();
         for (var score : reported.isEmpty() ? List.of(score(decided, instance, node)) : reported)
-            found.add(score.end());
+            found.add(score.asLeaf());
         for (Location location : decided.index.locations(instance))
-            for (Location.Wish nodeScore : location.wishes()) {
+            for (Location.NodeScore nodeScore : location.wishes()) {
                 if (location.role() != Role.PROMOTED || nodeScore.node() != node) continue;
                 var part = new ScorePart(ScorePart.Kind.LOCATION, location.id(), nodeScore.score());
                 found.add(
                         new Reason.PromotionLocation(
                                         instance.top().configuredId(), node.name(), part)
-                                .from(new LocationOrigins(decided).of(part, node)));
+                                .causedBy(new LocationOrigins(decided).of(part, node)));
             }
         return found;
     }

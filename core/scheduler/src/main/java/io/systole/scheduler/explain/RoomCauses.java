@@ -18,10 +18,10 @@ record RoomCauses(DecidedPlan decided) {
                         .map(Reason.Shortage::what)
                         .filter(it -> !node.utilization().containsKey(it))
                         .toList();
-        if (!undeclared.isEmpty()) return new Reason.NoCapacity(node.name(), undeclared).end();
+        if (!undeclared.isEmpty()) return new Reason.NoCapacity(node.name(), undeclared).asLeaf();
         var why = new ArrayList<>(newcomers(resource, node));
         for (Reason.Shortage it : shortages) written(node, it).ifPresent(why::add);
-        return new Reason.NoRoom(resource.plainName(), node.name(), shortages).from(why);
+        return new Reason.NoRoom(resource.plainName(), node.name(), shortages).causedBy(why);
     }
 
     /// Returns a cause if an agent has set the node's capacity, and even the empty node would be too small by that value.
@@ -35,7 +35,7 @@ record RoomCauses(DecidedPlan decided) {
                 .map(it ->
                         new Reason.CapacityWritten(
                                         node.name(), name, Integer.toString(capacity), it.baseId())
-                                .end());
+                                .asLeaf());
     }
 
     /// Names the arriving resources that take the capacity which this one has had on the node.
@@ -51,7 +51,7 @@ record RoomCauses(DecidedPlan decided) {
                 found.add(
                         decided.higherPriority(it, resource, node)
                                 .orElseGet(() -> new Reason.RoomTaken(node.name(), it.plainName()))
-                                .end());
+                                .asLeaf());
         return found;
     }
 

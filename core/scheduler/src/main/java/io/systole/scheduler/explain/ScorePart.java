@@ -119,7 +119,7 @@ public record ScorePart(Kind kind, String by, Score points) {
     }
 
     /// Returns the positive parts that come from configured constraints.
-    static List<ScorePart> wishes(NodeScores scores, Node node) {
+    static List<ScorePart> positiveConstraints(NodeScores scores, Node node) {
         var parts = of(scores, node).stream();
         return parts.filter(it -> it.isConstraint() && it.points.points() > 0).toList();
     }

@@ -24,7 +24,7 @@ final class StayCauses {
         var found = new ArrayList<Cause>();
         for (Reason.InVain it : preferredElsewhere(primitive, node))
             found.add(
-                    it.from(
+                    it.causedBy(
                             search.against(
                                     leader(primitive),
                                     decided.inventory.node(it.node().value()).orElseThrow())));
@@ -42,9 +42,10 @@ final class StayCauses {
                                             parts.stream()
                                                     .filter(it -> it.points().points() > 0)
                                                     .toList()))
-                            .end());
+                            .asLeaf());
         if (!found.isEmpty()) return found;
-        List<ScorePart> wanted = primitive.isUnique() ? ScorePart.wishes(scores, node) : List.of();
+        List<ScorePart> wanted =
+                primitive.isUnique() ? ScorePart.positiveConstraints(scores, node) : List.of();
         var others =
                 scores.nodes().stream().filter(it -> it != node && assignment.of(it).isUsable());
         boolean isTied =
@@ -52,20 +53,21 @@ final class StayCauses {
         boolean hasChoice = isTied || others.anyMatch(it -> !scores.of(it).isNegative());
         var stays = new Reason.Stays(primitive.plainName(), node.name(), wanted, hasChoice);
         return List.of(
-                stays.from(
-                        new NodeObstacles(search, decided).pull(leader(primitive), wanted, node)));
+                stays.causedBy(
+                        new NodeObstacles(search, decided)
+                                .originsOfPoints(leader(primitive), wanted, node)));
     }
 
     /// Returns a reason for each node that constraints favour over this one.
     List<Reason.InVain> preferredElsewhere(Primitive primitive, Node node) {
         var scores = assignment.scores(leader(primitive));
-        Score here = ScorePart.sum(ScorePart.wishes(scores, node));
+        Score here = ScorePart.sum(ScorePart.positiveConstraints(scores, node));
         return scores.nodes().stream()
                 .map(other ->
                         new Reason.InVain(
                                 primitive.plainName(),
                                 other.name(),
-                                ScorePart.wishes(scores, other)))
+                                ScorePart.positiveConstraints(scores, other)))
                 .filter(it ->
                         primitive.isUnique()
                                 && ScorePart.sum(it.contributions()).compareTo(here) > 0)

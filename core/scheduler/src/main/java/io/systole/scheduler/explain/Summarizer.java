@@ -81,7 +81,7 @@ final class Summarizer {
                         ? Optional.<Node>empty()
                         : assignment.node(resource);
         if (!assignment.isManaged(resource) || (current.isEmpty() && assigned.isEmpty())) return;
-        new OfOne(resource, current, assigned).summarize();
+        new VerbChoice(resource, current, assigned).summarize();
     }
 
     /// Returns the current node, ignoring a half-done migration that the plan doesn't resume.
@@ -94,7 +94,7 @@ final class Summarizer {
     }
 
     /// Chooses the verb for one resource, from its current node, its assigned node, and the actions that take it there.
-    private final class OfOne {
+    private final class VerbChoice {
         private final Primitive resource;
         private final Optional<Node> current;
         private final Optional<Node> assigned;
@@ -106,7 +106,7 @@ final class Summarizer {
         private final Optional<PlannedAction> demote;
         private final boolean moves;
 
-        OfOne(Primitive resource, Optional<Node> current, Optional<Node> assigned) {
+        VerbChoice(Primitive resource, Optional<Node> current, Optional<Node> assigned) {
             this.resource = resource;
             this.current = current;
             this.assigned = assigned;

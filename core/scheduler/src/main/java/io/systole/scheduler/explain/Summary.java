@@ -6,7 +6,7 @@ import java.util.List;
 /// The changes that a plan makes to nodes and resources, like the transition summary of `crm_simulate`.
 public record Summary(List<NodeChange> nodes, List<ResourceChange> changes) {
     private static final int VERB_WIDTH = 8;
-    private static final int LEAST_WIDTH = 5;
+    private static final int MIN_WIDTH = 5;
 
     public Summary {
         nodes = List.copyOf(nodes);
@@ -17,8 +17,8 @@ public record Summary(List<NodeChange> nodes, List<ResourceChange> changes) {
     public List<String> lines() {
         var lines = new ArrayList<String>(nodes.size() + changes.size());
         for (NodeChange change : nodes) change.describe().ifPresent(lines::add);
-        int nameWidth = LEAST_WIDTH;
-        int detailsWidth = LEAST_WIDTH;
+        int nameWidth = MIN_WIDTH;
+        int detailsWidth = MIN_WIDTH;
         for (ResourceChange change : changes) {
             // As in `crm_simulate`, a name that is too long makes its column two wider than itself.
             if (change.resource().length() > nameWidth) nameWidth = change.resource().length() + 2;

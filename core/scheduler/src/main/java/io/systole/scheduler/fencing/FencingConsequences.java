@@ -75,7 +75,7 @@ final class FencingConsequences {
     }
 
     private void implyStops(Primitive resource, Node node, Action fence) {
-        for (Action stop : draft.adopting(resource, Task.STOP, node)) {
+        for (Action stop : draft.assignAndFindOn(resource, Task.STOP, node)) {
             stop.setPseudo(true);
             stop.setRunnable(true);
             if (isOrdered(resource, node)) delayStop(stop, resource, fence);
@@ -94,7 +94,7 @@ final class FencingConsequences {
         boolean implied =
                 !condition.online() || condition.unclean() || situation.of(resource).failed();
         if (!implied) return;
-        for (Action demote : draft.adopting(resource, Task.DEMOTE, node)) {
+        for (Action demote : draft.assignAndFindOn(resource, Task.DEMOTE, node)) {
             demote.setPseudo(true);
             demote.setRunnable(true);
             if (isOrdered(resource, node) && !resource.isBundled()) {

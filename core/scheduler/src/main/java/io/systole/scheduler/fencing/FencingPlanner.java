@@ -51,7 +51,7 @@ public final class FencingPlanner {
         var shutdowns = new ArrayList<Action>();
         for (Node node : situation.inventory().nodes()) {
             NodeCondition condition = assignment.of(node);
-            boolean isDc = situation.coordinator().filter(node::equals).isPresent();
+            boolean isDc = situation.dc().filter(node::equals).isPresent();
             if (node.isGuest()) {
                 if (condition.contact().needsReset() && anyManaged && situation.canFence(node))
                     resetGuest(node);
@@ -70,19 +70,19 @@ public final class FencingPlanner {
             } else if (node.isClusterNode()
                     && condition.online()
                     && condition.shuttingDown()
-                    && !assignment.holds().existOn(node)
+                    && !assignment.holds().hasHoldOn(node)
                     && !hasGuestWithoutStop(node)) {
                 Action shutdown = shutDown(node);
                 if (isDc) dcDown = Optional.of(shutdown);
                 else shutdowns.add(shutdown);
             }
         }
-        if (dcDown.isPresent()) coordinatorLast(dcDown.get(), fencings, shutdowns);
+        if (dcDown.isPresent()) orderDcLast(dcDown.get(), fencings, shutdowns);
     }
 
     /// Whether the node is to be evacuated before it is fenced, and a resource can't leave it yet.
     private boolean waitsForEvacuation(Node node) {
-        return assignment.of(node).isBeingEvacuated() && assignment.holds().existOn(node);
+        return assignment.of(node).isBeingEvacuated() && assignment.holds().hasHoldOn(node);
     }
 
     /// Whether the node has a guest without a stop that the shutdown could wait for, because the plan finishes a migration to
@@ -101,7 +101,7 @@ public final class FencingPlanner {
     }
 
     /// Orders the fencing or shutdown of the DC last, because the DC carries out the transition.
-    private void coordinatorLast(Action down, List<Action> fencings, List<Action> shutdowns) {
+    private void orderDcLast(Action down, List<Action> fencings, List<Action> shutdowns) {
         if (down.is(Task.SHUTDOWN))
             for (Action shutdown : shutdowns)
                 draft.order(side(shutdown), side(down), OrderFlag.PLAIN);

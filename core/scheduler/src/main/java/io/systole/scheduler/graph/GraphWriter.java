@@ -45,7 +45,7 @@ public final class GraphWriter {
         // `recheck-by`.
         var header = GraphHeader.of(situation);
         for (PlannedAction action : plan.chosen()) writer.write(action);
-        return new TransitionGraph(header, writer.synapses, writer.hopeless());
+        return new TransitionGraph(header, writer.synapses, writer.missingInputs());
     }
 
     private void write(PlannedAction action) {
@@ -71,7 +71,7 @@ public final class GraphWriter {
     }
 
     /// Returns the steps that others wait for, but that are not in the graph.
-    private List<Step> hopeless() {
+    private List<Step> missingInputs() {
         var missing = (BitSet) accepted.clone();
         missing.andNot(written);
         if (missing.isEmpty()) return List.of();

@@ -8,7 +8,7 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.Convergence;
+import io.systole.scheduler.migrationhistory.ConvergenceOptions;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
@@ -66,7 +66,7 @@ final class StepAttributes {
     }
 
     private void addThrottle(Primitive vm, Map<String, String> parameters) {
-        Convergence.of(situation.inventory().policy(), vm, parameters)
+        ConvergenceOptions.of(situation.inventory().policy(), vm, parameters)
                 .migrateOptions(parameters)
                 .ifPresent(it -> parameters.put("migrate_options", it));
     }

@@ -25,7 +25,7 @@ record DeadlockResolver(
         var targets = new TemporaryTargets(review, new AvailableNodes(review));
         var resolver =
                 new DeadlockResolver(review.situation(), review.running(), review.holds(), targets);
-        return found.withPins(resolver.resolve(review.analysis()));
+        return found.withFixedPlacements(resolver.resolve(review.analysis()));
     }
 
     /// A resource that cannot move as planned moves to a temporary target, or stays. If several wait for one another,
@@ -67,7 +67,7 @@ record DeadlockResolver(
         // If waiting on a third node doesn't resolve the deadlock, one that was to wait stays.
         if (free.isEmpty())
             return holdOne(
-                    members.stream().filter(holds::moves).filter(running::canBeHeld).toList());
+                    members.stream().filter(holds::isDirected).filter(running::canBeHeld).toList());
         var move = free.stream().flatMap(it -> temporaryTargets.of(it).stream()).findFirst();
         return move.isPresent() ? move : holdOne(free);
     }

@@ -50,7 +50,7 @@ final class EvacuationBeforeRecovery {
     }
 
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
-        return found.withPins(new EvacuationBeforeRecovery(review).moves());
+        return found.withFixedPlacements(new EvacuationBeforeRecovery(review).moves());
     }
 
     /// Drops the moves away from a healthy instance that turned out to be held for another resource. A VM that left it would come

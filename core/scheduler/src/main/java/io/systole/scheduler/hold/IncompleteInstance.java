@@ -13,7 +13,7 @@ import java.util.Optional;
 /// there the first member stands for all.
 record IncompleteInstance(Assignment assignment, Needs needs) implements TargetRule {
     @Override
-    public Optional<BanReason> refuses(Primitive resource, Node target) {
+    public Optional<BanReason> rejectionOf(Primitive resource, Node target) {
         return needs.of(resource).stream()
                 .filter(need ->
                         !need.whenPromoted()

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// VM's migration.
 record LateDependency(ImpactAnalysis analysis, Needs needs) implements TargetRule {
     @Override
-    public Optional<BanReason> refuses(Primitive vm, Node target) {
+    public Optional<BanReason> rejectionOf(Primitive vm, Node target) {
         return analysis.chosen(vm).stream()
                 .filter(action -> action.is(Task.MIGRATE_TO))
                 .flatMap(this::droppedInputs)

@@ -58,7 +58,7 @@ final class NeededResources {
     }
 
     static PlanRestrictions extend(PlanReview review, PlanRestrictions earlier) {
-        return earlier.withPins(new NeededResources(review).holds());
+        return earlier.withFixedPlacements(new NeededResources(review).holds());
     }
 
     private List<Hold> holds() {
@@ -78,7 +78,7 @@ final class NeededResources {
                 review.assignment().node(user).ifPresent(nodes::add);
             }
             for (Node node : nodes)
-                for (var minimum : needs.minimaOf(user))
+                for (var minimum : needs.minimumOrderingsOf(user))
                     for (Resource lost : lostOf(minimum))
                         lost.forEachPrimitive(part -> hold(part, user, node));
         }

@@ -24,7 +24,7 @@ final class OccupiedTarget implements TargetRule {
     }
 
     @Override
-    public Optional<BanReason> refuses(Primitive vm, Node target) {
+    public Optional<BanReason> rejectionOf(Primitive vm, Node target) {
         return conflicts.stream()
                 .filter(it ->
                         it.arriving() == vm

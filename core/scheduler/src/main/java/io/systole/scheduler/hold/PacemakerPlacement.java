@@ -123,10 +123,11 @@ public final class PacemakerPlacement {
         List<Primitive> spared = spared(best, cost);
         if (spared.isEmpty()) return List.of();
         var purpose = new DirectedMove.Spares(spared.getFirst(), isDown(spared.getFirst(), best));
-        Holds few = pinned(own.holds(), withPrimaries(spared).stream(), purpose);
-        Holds running = pinned(few, nodes.keySet().stream().filter(this::keepsRunning), purpose);
+        Holds few = withDirectedMoves(own.holds(), withPrimaries(spared).stream(), purpose);
+        Holds running =
+                withDirectedMoves(few, nodes.keySet().stream().filter(this::keepsRunning), purpose);
         Holds all =
-                pinned(running, nodes.keySet().stream(), purpose)
+                withDirectedMoves(running, nodes.keySet().stream(), purpose)
                         .with(List.of(), displaced(purpose));
         // A drain is no emergency: resources held on a node on standby may stay there.
         var waiting =
@@ -177,7 +178,8 @@ public final class PacemakerPlacement {
         return found;
     }
 
-    private Holds pinned(Holds holds, Stream<Primitive> resources, DirectedMove.Purpose purpose) {
+    private Holds withDirectedMoves(
+            Holds holds, Stream<Primitive> resources, DirectedMove.Purpose purpose) {
         var moves =
                 resources.flatMap(
                         it -> target(it).map(node -> new DirectedMove(it, node, purpose)).stream());

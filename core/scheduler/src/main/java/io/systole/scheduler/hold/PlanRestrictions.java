@@ -10,14 +10,14 @@ record PlanRestrictions(List<FixedPlacement> pins, List<Holds.Ban> bans) {
     static final PlanRestrictions NONE = new PlanRestrictions(List.of(), List.of());
 
     static PlanRestrictions by(FixedPlacement fixed) {
-        return NONE.withPins(List.of(fixed));
+        return NONE.withFixedPlacements(List.of(fixed));
     }
 
     static PlanRestrictions by(Holds.Ban ban) {
         return NONE.withBans(List.of(ban));
     }
 
-    PlanRestrictions withPins(List<? extends FixedPlacement> more) {
+    PlanRestrictions withFixedPlacements(List<? extends FixedPlacement> more) {
         return new PlanRestrictions(
                 Stream.<FixedPlacement>concat(pins.stream(), more.stream()).toList(), bans);
     }

@@ -58,7 +58,7 @@ public final class PostponedRecoveries {
                                     .isPresent()
                             && other.primitive().filter(running::mustStop).isEmpty())
                         postponed.add(other);
-        return postponed.isEmpty() ? postponed : new PlanPaths(plan).from(postponed);
+        return postponed.isEmpty() ? postponed : new PlanPaths(plan).withSuccessors(postponed);
     }
 
     private static boolean showsThatItStays(

@@ -102,12 +102,12 @@ record StandingHolds(Situation situation, RunningResources running) {
                 && !activity.failed()
                 && activity.active().size() == 2
                 && activity.halfDone()
-                        .filter(move -> answers(move.source()))
+                        .filter(move -> isReachable(move.source()))
                         .filter(move -> situation.of(move.target()).isBeingEvacuated())
                         .isPresent();
     }
 
-    private boolean answers(Node node) {
+    private boolean isReachable(Node node) {
         var condition = situation.of(node);
         return condition.isClean() || condition.isBeingEvacuated();
     }

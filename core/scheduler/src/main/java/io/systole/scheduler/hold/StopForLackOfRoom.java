@@ -30,7 +30,7 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
         return reason(resource, from)
                 .map(it ->
                         PlanRestrictions.by(new Hold(resource, from, Strength.KEEP_NODE, it))
-                                .withPins(
+                                .withFixedPlacements(
                                         it == HoldReason.Plain.ROOM_TAKEN
                                                 ? neighbours(resource, from)
                                                 : List.of()));

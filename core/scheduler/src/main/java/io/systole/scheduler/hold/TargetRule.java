@@ -9,5 +9,5 @@ import java.util.Optional;
 /// [UnreadyTargets] turns rejections into bans for the next plan.
 interface TargetRule {
     /// Returns why the resource must not go to the target; empty if this rule does not object.
-    Optional<BanReason> refuses(Primitive resource, Node target);
+    Optional<BanReason> rejectionOf(Primitive resource, Node target);
 }

@@ -26,7 +26,7 @@ record UnfitTargets(PlanReview review) {
             if (resource instanceof Primitive vm) bans.addAll(targets.bans(vm));
         var holds =
                 review.analysis().interruptions().stream().flatMap(it -> targets.hold(it).stream());
-        return found.withBans(bans).withPins(holds.toList());
+        return found.withBans(bans).withFixedPlacements(holds.toList());
     }
 
     private List<Holds.Ban> bans(Primitive vm) {
@@ -50,7 +50,7 @@ record UnfitTargets(PlanReview review) {
         var cause = interruption.cause().kind();
         if (!review.situation().of(vm).unfit().areExcluded()
                 || cause.isForced()
-                || cause.isAskedFor()
+                || cause.isRequested()
                 || !review.running().canBeHeld(vm)) return Optional.empty();
         var strength =
                 review.holds().holdOf(vm).isPresent() ? Strength.KEEP_RUNNING : Strength.KEEP_NODE;

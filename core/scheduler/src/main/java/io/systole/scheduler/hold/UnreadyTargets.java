@@ -25,7 +25,7 @@ final class UnreadyTargets {
             if (target.isEmpty()) continue;
             Primitive resource = action.primitive().orElseThrow();
             for (TargetRule rule : rules)
-                rule.refuses(resource, target.get())
+                rule.rejectionOf(resource, target.get())
                         .ifPresent(
                                 reason -> bans.add(new Holds.Ban(resource, target.get(), reason)));
         }

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// The next plan would stop the resource for that recovery.
 record UnrecoveredInstance(PlanReview review) implements TargetRule {
     @Override
-    public Optional<BanReason> refuses(Primitive resource, Node target) {
+    public Optional<BanReason> rejectionOf(Primitive resource, Node target) {
         return review.needs().of(resource).stream()
                 .filter(it -> it.kind() == Need.Kind.ORDERING && it.resource() instanceof Clone)
                 .filter(it -> !it.whenPromoted())

@@ -45,7 +45,7 @@ final class BundleBuilder {
                                 builder.options(definition, null, meta, layout.unique(), false),
                                 layout.perHost()));
         new Expansion(bundle, layout).expand();
-        bundle.setOrigin(inventoryBuilder.nodes().size());
+        bundle.setNodesAtCreation(inventoryBuilder.nodes().size());
         return Optional.of(bundle);
     }
 
@@ -121,7 +121,7 @@ final class BundleBuilder {
                 Primitive instance, Primitive container, int number, Place place) {
             String name = parts.replicaId(number);
             if (inventoryBuilder.resource(name).isPresent()) {
-                name = BundleParts.legal("pcmk-internal-" + instance.id() + "-remote-" + number);
+                name = BundleParts.toXmlId("pcmk-internal-" + instance.id() + "-remote-" + number);
             }
             var node = node(name);
             PrimitiveDefinition definition = parts.connection(name, number, container.id());

@@ -41,7 +41,7 @@ final class BundleParts {
             meta.add(pair("promotable", "true"));
             meta.add(pair("promoted-max", Integer.toString(layout.promotedMax())));
         }
-        String cloneId = legal(id + (promotable ? "-master" : "-clone"));
+        String cloneId = toXmlId(id + (promotable ? "-master" : "-clone"));
         return new CloneDefinition(
                 Map.of("id", cloneId),
                 List.of(block(meta)),
@@ -65,7 +65,7 @@ final class BundleParts {
                 .or(() -> layout.definition().primitive().map(_ -> "/usr/sbin/pacemaker-remoted"))
                 .ifPresent(command -> parameters.add(pair("run_cmd", command)));
         parameters.add(pair("monitor_cmd", "/bin/true"));
-        return primitive(legal(id + "-" + engine + "-" + replica), engine, parameters);
+        return primitive(toXmlId(id + "-" + engine + "-" + replica), engine, parameters);
     }
 
     PrimitiveDefinition address(String address) {
@@ -73,7 +73,7 @@ final class BundleParts {
         parameters.add(pair("ip", address));
         layout.network("host-interface").ifPresent(nic -> parameters.add(pair("nic", nic)));
         parameters.add(pair("cidr_netmask", layout.network("host-netmask").orElse("32")));
-        return primitive(legal(id + "-ip-" + address), "IPaddr2", parameters);
+        return primitive(toXmlId(id + "-ip-" + address), "IPaddr2", parameters);
     }
 
     PrimitiveDefinition connection(String name, int replica, String container) {
@@ -186,7 +186,7 @@ final class BundleParts {
     }
 
     /// Replaces characters that are invalid in an XML id by dots, at the start by an underscore.
-    static String legal(String name) {
+    static String toXmlId(String name) {
         var legal = new StringBuilder(name.length());
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);

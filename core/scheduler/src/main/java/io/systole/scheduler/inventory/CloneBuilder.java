@@ -100,7 +100,7 @@ final class CloneBuilder {
             boolean forcedAnonymous) {
         int nodes = Math.max(inventoryBuilder.nodes().size(), 1);
         int asked = number(meta, nodes, "clone-max");
-        int max = Math.min(asked, CloneDefinition.MOST_COPIES);
+        int max = Math.min(asked, CloneDefinition.MAX_INSTANCES);
         inventoryBuilder.noteCopies(id, asked, max);
         int perNode = number(meta, 1, "clone-node-max");
         if (!unique && perNode > 1) perNode = 1;

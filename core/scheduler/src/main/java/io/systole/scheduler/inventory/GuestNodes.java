@@ -17,17 +17,17 @@ import java.util.Optional;
 /// Guest nodes are recognised only in literal `meta_attributes` of top-level primitives and of members of top-level
 /// groups. Rules, references and templates are ignored. A later pair replaces an earlier one.
 final class GuestNodes {
-    private final NodeRegister nodes;
+    private final NodeRegistry nodes;
     private final List<PrimitiveDefinition> connections = new ArrayList<>();
 
-    private GuestNodes(NodeRegister nodes) {
+    private GuestNodes(NodeRegistry nodes) {
         this.nodes = nodes;
     }
 
     /// Adds the missing nodes.
     ///
     /// @return the implicit connections of guest nodes
-    static List<PrimitiveDefinition> find(Cib cib, NodeRegister nodes) {
+    static List<PrimitiveDefinition> find(Cib cib, NodeRegistry nodes) {
         var finder = new GuestNodes(nodes);
         cib.root()
                 .child("configuration")

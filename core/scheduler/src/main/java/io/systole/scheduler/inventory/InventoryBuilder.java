@@ -26,8 +26,8 @@ public final class InventoryBuilder {
     private final NextChange changes;
     private final NextChange ruleChanges;
     private final ClusterOptions options;
-    private final NodeRegister nodes;
-    private final ResourceRegister resources;
+    private final NodeRegistry nodes;
+    private final ResourceRegistry resources;
     private final Parameters parameters;
     private final OperationTable operations;
     private final ResourceBuilder builder;
@@ -41,8 +41,8 @@ public final class InventoryBuilder {
         this.ruleChanges = new NextChange(now);
         var context = RuleContext.at(now, ruleChanges);
         this.options = ClusterOptionsReader.read(cib, context);
-        this.nodes = new NodeRegister(cib, options, context);
-        this.resources = new ResourceRegister();
+        this.nodes = new NodeRegistry(cib, options, context);
+        this.resources = new ResourceRegistry();
         this.parameters = new Parameters(context);
         this.operations = new OperationTable(cib, options, parameters, context);
         this.builder = new ResourceBuilder(this, context, parameters);
@@ -143,8 +143,8 @@ public final class InventoryBuilder {
     }
 
     /// The DC (designated controller), if the CIB names a known node.
-    public Optional<Node> coordinator() {
-        return nodes.coordinator();
+    public Optional<Node> dc() {
+        return nodes.dc();
     }
 
     /// Adds the transient attributes from the status to the configured ones.
@@ -251,11 +251,11 @@ public final class InventoryBuilder {
         if (made < asked) copyLimits.add(new CopyLimit(resource, asked, made));
     }
 
-    NodeRegister nodeRegister() {
+    NodeRegistry nodeRegister() {
         return nodes;
     }
 
-    ResourceRegister resources() {
+    ResourceRegistry resources() {
         return resources;
     }
 
@@ -265,7 +265,7 @@ public final class InventoryBuilder {
 
     /// Must be called for every new resource.
     <R extends Resource> R register(R resource) {
-        resource.setOrigin(nodes.size());
+        resource.setNodesAtCreation(nodes.size());
         resources.add(resource);
         return resource;
     }

@@ -25,7 +25,7 @@ public enum OnFail {
 
     /// Returns the default response. A resource that can't be stopped is stopped by fencing its node; without fencing nothing can
     /// be done about it.
-    static OnFail withoutSetting(TaskName task, boolean fencingEnabled) {
+    static OnFail defaultFor(TaskName task, boolean fencingEnabled) {
         if (!task.equals(Task.STOP)) return RESTART;
         return fencingEnabled ? FENCE : BLOCK;
     }
@@ -46,11 +46,11 @@ public enum OnFail {
         };
     }
 
-    public boolean isSeverer(OnFail other) {
+    public boolean isMoreSevereThan(OnFail other) {
         return compareTo(other) > 0;
     }
 
-    public OnFail orSeverer(OnFail other) {
-        return isSeverer(other) ? this : other;
+    public OnFail orMoreSevere(OnFail other) {
+        return isMoreSevereThan(other) ? this : other;
     }
 }

@@ -93,7 +93,7 @@ public final class OperationOptions {
                         defaultOr(
                                 resetsRemote
                                         ? OnFail.RESET_REMOTE
-                                        : OnFail.withoutSetting(task, fencingEnabled)));
+                                        : OnFail.defaultFor(task, fencingEnabled)));
     }
 
     /// Whether SBD would reset the host within seconds of a failure, however the plan handles that failure.

@@ -5,8 +5,8 @@ import io.systole.cib.config.NameValueBlock;
 import io.systole.cib.config.NameValueTable;
 import io.systole.cib.config.OperationDefinition;
 import io.systole.cib.config.ResourceDefinition;
-import io.systole.cib.rule.DateText;
 import io.systole.cib.rule.RuleContext;
+import io.systole.cib.rule.RuleDateParser;
 import io.systole.model.AgentName;
 import io.systole.model.Interval;
 import io.systole.model.Role;
@@ -221,7 +221,7 @@ final class OperationTable {
         }
         String origin = table.get("interval-origin");
         if (origin == null || !interval.isRecurring()) return;
-        DateText.parse(origin, context.now())
+        RuleDateParser.parse(origin, context.now())
                 .ifPresent(from -> {
                     long seconds = Math.max(interval.millis() / 1000, 1);
                     long late = (context.now().getEpochSecond() - from.getEpochSecond()) % seconds;

@@ -239,7 +239,7 @@ public abstract sealed class Resource permits Primitive, Collective {
         options = newOptions;
     }
 
-    void setOrigin(int nodesSoFar) {
+    void setNodesAtCreation(int nodesSoFar) {
         nodesAtCreation = nodesSoFar;
     }
 

@@ -47,7 +47,8 @@ public final class ChangeMonitorPlanner {
                         Task.MONITOR,
                         Interval.ONCE,
                         Optional.of(node));
-        Action monitor = draft.another(resource, Task.MONITOR, InconclusiveChange.INTERVAL, node);
+        Action monitor =
+                draft.addUnindexed(resource, Task.MONITOR, InconclusiveChange.INTERVAL, node);
         monitor.setMeta(ChangeMonitor.NAME, Integer.toString(checkNumber));
         monitor.setMeta("timeout", Long.toString(probe.timeout().toMillis()));
         monitor.setMeta("start-delay", "0");
@@ -78,7 +79,7 @@ public final class ChangeMonitorPlanner {
             Primitive resource = action.primitive().orElse(null);
             if (resource == null || started.contains(resource)) continue;
             var activity = situation.of(resource);
-            if (!activity.change().isKept() && !drift.needsCheck(resource)) continue;
+            if (!activity.change().isKept() && !drift.needsChangeMonitor(resource)) continue;
             action.setMeta(ChangeMonitor.KEPT, "1");
             // A host that correctly reported "not running" would forget the parameters of a VM that
             // may have arrived.

@@ -9,7 +9,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.PlanDraft;
-import io.systole.scheduler.probe.Discovery;
+import io.systole.scheduler.probe.ProbeScope;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public final class MigrationHistoryCleanup {
     /// Plans the deletions. Call this only when the cluster has nothing else to do.
     ///
     /// @return the deletions, and the monitors that [RememberedParameters] adds
-    public static List<Action> planDeletions(PlanDraft draft, Discovery discovery) {
+    public static List<Action> planDeletions(PlanDraft draft, ProbeScope discovery) {
         Situation situation = discovery.situation();
         var deletions = new ArrayList<Action>();
         for (Resource resource : situation.inventory().topLevel())
@@ -39,7 +39,7 @@ public final class MigrationHistoryCleanup {
     }
 
     private static List<Action> planDeletions(
-            PlanDraft draft, Discovery discovery, Primitive resource) {
+            PlanDraft draft, ProbeScope discovery, Primitive resource) {
         Situation situation = discovery.situation();
         var activity = situation.of(resource);
         boolean isSettled =

@@ -37,7 +37,7 @@ final class RememberedParameters {
                 (activity.change().isKept() || ChangeMonitor.isWantedFor(resource))
                         && activity.active().size() == 1
                         && !activity.failed()
-                        && KeptChanges.isCheckHarmless(
+                        && KeptChanges.isMonitorHarmless(
                                 situation, resource, activity.active().getFirst())
                         && histories.stream()
                                 .filter(it -> activity.active().contains(it.node()))
@@ -59,7 +59,7 @@ final class RememberedParameters {
                 .limit(1)
                 .anyMatch(it ->
                         isOutdated(it, history.node())
-                                || (ChangeMonitor.question(it) != ChangeMonitor.REMINDER
+                                || (ChangeMonitor.attemptOf(it) != ChangeMonitor.REMINDER
                                         && !ChangeMonitor.confirms(it)));
     }
 
@@ -93,7 +93,7 @@ final class RememberedParameters {
             var deletion = deletions.stream().filter(it -> it.isOn(node)).findFirst();
             if (deletion.isEmpty()
                     && history.record().entries().stream()
-                            .noneMatch(RememberedParameters::isSurprise)) continue;
+                            .noneMatch(RememberedParameters::isUnexpectedProbeResult)) continue;
             Action check =
                     ChangeMonitorPlanner.check(
                             draft, situation, resource, node, ChangeMonitor.REMINDER);
@@ -108,7 +108,7 @@ final class RememberedParameters {
 
     /// Whether the entry is a probe with an unexpected result. A failed `migration-check` counts, too, because it has replaced
     /// the entry that showed which parameters the host remembers.
-    private static boolean isSurprise(HistoryEntry entry) {
+    private static boolean isUnexpectedProbeResult(HistoryEntry entry) {
         return entry.isProbe()
                 && entry.isCompleted()
                 && !entry.isLastFailure()

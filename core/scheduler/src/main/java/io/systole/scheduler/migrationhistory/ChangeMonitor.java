@@ -35,7 +35,7 @@ public final class ChangeMonitor {
     }
 
     /// Returns the number of the attempt whose result the entry is; [#REMINDER] if there is none.
-    public static int question(HistoryEntry entry) {
+    public static int attemptOf(HistoryEntry entry) {
         return entry.note() instanceof Note.ChangeCheck(int question) ? question : REMINDER;
     }
 
@@ -78,7 +78,7 @@ public final class ChangeMonitor {
         if (entries.isEmpty()) return false;
         var last = entries.getLast();
         return isResult(last)
-                && question(last) != REMINDER
+                && attemptOf(last) != REMINDER
                 && last.isCompleted()
                 && NodeReport.ofExitCode(last) != ProbeAnswer.RUNS;
     }

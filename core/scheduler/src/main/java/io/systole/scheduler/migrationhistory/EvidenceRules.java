@@ -68,7 +68,7 @@ final class EvidenceRules {
     private final End source;
     private final End target;
     private final List<NodeReport> reports;
-    private final Transfer transfer;
+    private final TransferMode transfer;
 
     /// @param reports the reports of all nodes
     EvidenceRules(
@@ -84,7 +84,7 @@ final class EvidenceRules {
         this.source = source;
         this.target = target;
         this.reports = reports;
-        this.transfer = Transfer.of(inventory.parameters(resource, Optional.of(source.node())));
+        this.transfer = TransferMode.of(inventory.parameters(resource, Optional.of(source.node())));
     }
 
     /// Returns the conclusion of the first rule that applies; empty if the probe results can be trusted.
@@ -99,7 +99,8 @@ final class EvidenceRules {
     /// Returns the node whose copy must be stopped if the source never answers.
     Optional<Node> suspectCopy() {
         boolean isSuspect =
-                (attempt.isDenied() || mayHaveBrokenPostCopy()) && !target.report().hasServed();
+                (attempt.isDenied() || mayHaveBrokenPostCopy())
+                        && !target.report().wasMonitoredSince();
         return Optional.of(target.node())
                 .filter(_ -> isSuspect && target.isReachable() && !target.says(ProbeAnswer.ABSENT));
     }
@@ -208,7 +209,7 @@ final class EvidenceRules {
     }
 
     private boolean isPostCopy() {
-        return transfer == Transfer.POST_COPY;
+        return transfer == TransferMode.POST_COPY;
     }
 
     private Stream<End> ends() {

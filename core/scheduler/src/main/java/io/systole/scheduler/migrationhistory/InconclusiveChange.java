@@ -51,8 +51,9 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
                                 inventory, resource, Task.MONITOR, INTERVAL, Optional.of(node))
                         .failureResetsHost(inventory.options())) return Optional.empty();
         HistoryEntry changeResult = once.getLast();
-        if (entries.stream().anyMatch(InconclusiveChange::isDeath)) return Optional.empty();
-        int question = ChangeMonitor.question(changeResult);
+        if (entries.stream().anyMatch(InconclusiveChange::isGuestFoundStopped))
+            return Optional.empty();
+        int question = ChangeMonitor.attemptOf(changeResult);
         var confirmation =
                 HistoryOrder.newest(
                         entries, it -> isConfirmation(it) && it.callId() > changeResult.callId());
@@ -75,7 +76,7 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
 
     /// Whether a configured monitor has found the guest stopped. It still has the former parameters, so it does look for the
     /// guest.
-    private static boolean isDeath(HistoryEntry entry) {
+    private static boolean isGuestFoundStopped(HistoryEntry entry) {
         return isFailedMonitor(entry)
                 && !isConfirmation(entry)
                 && entry.exitCode() == ExitCode.NOT_RUNNING;

@@ -42,14 +42,14 @@ public record MigratedResource(String name, List<String> hosts, boolean removed)
 
     /// Whether both ends of the migration report on the same instance.
     boolean isSameOnBothEnds(RecordedMigration attempt) {
-        return isSingle() || (hosts.size() > 1 && hosts.stream().allMatch(attempt::isEnd));
+        return isSingle() || (hosts.size() > 1 && hosts.stream().allMatch(attempt::involves));
     }
 
     boolean isAffectedBy(RecordedMigration attempt) {
-        return isSingle() || hosts.stream().anyMatch(attempt::isEnd);
+        return isSingle() || hosts.stream().anyMatch(attempt::involves);
     }
 
     boolean isAffectedBy(RecordedMigration attempt, String node) {
-        return isSingle() || attempt.isEnd(node);
+        return isSingle() || attempt.involves(node);
     }
 }

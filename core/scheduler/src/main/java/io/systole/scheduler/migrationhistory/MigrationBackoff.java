@@ -1,9 +1,9 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
-import io.systole.cib.status.LastingError;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
+import io.systole.cib.status.RetainedMigrationError;
 import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.InventoryBuilder;
@@ -72,7 +72,7 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                             lastSuccess(all) > last,
                             wasRestarted,
                             latest.filter(_ -> !wasAborted).map(RecordedMigration::entry),
-                            LastingError.of(
+                            RetainedMigrationError.of(
                                     inventoryBuilder.cib().root(),
                                     status,
                                     name,
@@ -84,8 +84,8 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
     /// A failed post-copy migration causes a restart. If that ended the backoff, the next failure and restart would follow at
     /// once.
     private boolean isPostCopy(Primitive resource) {
-        return Transfer.of(inventoryBuilder.parameters(resource, Optional.empty()))
-                == Transfer.POST_COPY;
+        return TransferMode.of(inventoryBuilder.parameters(resource, Optional.empty()))
+                == TransferMode.POST_COPY;
     }
 
     private static Duration backOff(MigrationOptions options, int failures) {

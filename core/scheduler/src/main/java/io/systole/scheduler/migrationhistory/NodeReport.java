@@ -78,7 +78,7 @@ final class NodeReport {
     }
 
     /// Whether a recurring monitor or a [ChangeMonitor] has answered on the node since. Neither runs for a leftover copy.
-    boolean hasServed() {
+    boolean wasMonitoredSince() {
         return entries.stream()
                 .filter(it -> it.interval().isRecurring() || ChangeMonitor.isResult(it))
                 .anyMatch(this::isAnswer);

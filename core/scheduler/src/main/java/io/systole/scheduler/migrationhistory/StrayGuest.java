@@ -52,10 +52,10 @@ public record StrayGuest(
 
     /// Returns the remedy as a sentence.
     public String advice() {
-        return doubt().advice();
+        return asUncertainVm().advice();
     }
 
-    public UncertainVm doubt() {
+    public UncertainVm asUncertainVm() {
         NodeName host = recorded.orElse(hosts.getFirst());
         String wayOut =
                 "; the cluster then takes it over without a restart. If it does not run there, stop systoled on %s"

@@ -72,7 +72,8 @@ public final class UncertainMigrations {
         for (RecordedMigration attempt : status.migrations(subject.name()))
             if (isUncertain(attempt, subject))
                 for (String end : List.of(attempt.source(), attempt.target()))
-                    if (reachOf(end) == NodeReachability.DOWN && mayHaveIt(attempt, end, subject))
+                    if (reachabilityOf(end) == NodeReachability.DOWN
+                            && mayHaveIt(attempt, end, subject))
                         inventoryBuilder.node(end).ifPresent(ends::add);
         return ends;
     }
@@ -113,7 +114,7 @@ public final class UncertainMigrations {
         if (source.isSettled()) return true;
         String target = departure.target();
         return source.hasNewerResult()
-                && (reachOf(target) == NodeReachability.DOWN
+                && (reachabilityOf(target) == NodeReachability.DOWN
                         || nodeReport(departure, target, subject).hasNewerResult()
                         || isSettled(departure, subject));
     }
@@ -160,7 +161,7 @@ public final class UncertainMigrations {
         return status.arrivalOf(departure).filter(HistoryEntry::succeeded).isEmpty()
                 && !nodeReport(departure, departure.source(), subject).isSettled()
                 && isSettled(departure, subject)
-                && (reachOf(target) == NodeReachability.DOWN
+                && (reachabilityOf(target) == NodeReachability.DOWN
                         || nodeReport(departure, target, subject).hasNewerResult());
     }
 
@@ -170,14 +171,14 @@ public final class UncertainMigrations {
             List<RecordedMigration> attempts,
             MigratedResource subject) {
         return subject.isSingle()
-                && reachOf(departure.source()) != NodeReachability.REACHABLE
+                && reachabilityOf(departure.source()) != NodeReachability.REACHABLE
                 && status.isUnknownOn(departure.target(), subject.name())
                 && attempts.stream()
                         .filter(it ->
                                 !it.isDeparture()
                                         && it.entry().succeeded()
                                         && it.leaves(departure.target())
-                                        && !departure.isEnd(it.host()))
+                                        && !departure.involves(it.host()))
                         .anyMatch(it ->
                                 HistoryOrder.compareAcrossNodes(it.entry(), departure.entry()) > 0);
     }
@@ -192,8 +193,8 @@ public final class UncertainMigrations {
                 status.entries(source, subject.name()).stream()
                         .anyMatch(entry -> entry.task().equals(Task.STOP) && entry.isPending());
         if (!isStopping
-                || reachOf(source) != NodeReachability.REACHABLE
-                || reachOf(target) != NodeReachability.REACHABLE) return false;
+                || reachabilityOf(source) != NodeReachability.REACHABLE
+                || reachabilityOf(target) != NodeReachability.REACHABLE) return false;
         var there = nodeReport(attempt, target, subject);
         return there.hasArrived() && !there.isSettled() && there.answer() == ProbeAnswer.RUNS;
     }
@@ -204,8 +205,8 @@ public final class UncertainMigrations {
         return attempt.isDeparture()
                 && attempt.namesBothNodes()
                 && attempt.entry().isPending()
-                && reachOf(attempt.source()) == NodeReachability.REACHABLE
-                && reachOf(attempt.target()) == NodeReachability.REACHABLE
+                && reachabilityOf(attempt.source()) == NodeReachability.REACHABLE
+                && reachabilityOf(attempt.target()) == NodeReachability.REACHABLE
                 && answer(attempt, attempt.target(), subject) == ProbeAnswer.RUNS;
     }
 
@@ -224,9 +225,9 @@ public final class UncertainMigrations {
         String source = attempt.source();
         String target = attempt.target();
         boolean oneEndIsGone =
-                reachOf(source) != NodeReachability.REACHABLE
-                        || reachOf(target) != NodeReachability.REACHABLE;
-        if (last.isPending()) return reachOf(source) == NodeReachability.LOST;
+                reachabilityOf(source) != NodeReachability.REACHABLE
+                        || reachabilityOf(target) != NodeReachability.REACHABLE;
+        if (last.isPending()) return reachabilityOf(source) == NodeReachability.LOST;
         boolean arrivalIsUnknown =
                 status.arrivalOf(attempt)
                         .filter(arrival -> arrival.exitCode() != ExitCode.NONE_YET)
@@ -240,7 +241,7 @@ public final class UncertainMigrations {
 
     /// Whether the entry doesn't say which nodes to probe, and the node that recorded it is down.
     private boolean isUntraceable(RecordedMigration attempt) {
-        return !attempt.namesBothNodes() && reachOf(attempt.host()) == NodeReachability.DOWN;
+        return !attempt.namesBothNodes() && reachabilityOf(attempt.host()) == NodeReachability.DOWN;
     }
 
     private boolean isSettled(RecordedMigration attempt, MigratedResource subject) {
@@ -256,7 +257,7 @@ public final class UncertainMigrations {
         if (!subject.isSingle() || !attempt.namesBothNodes()) return false;
         String target = attempt.target();
         boolean mayBeThere =
-                switch (reachOf(target)) {
+                switch (reachabilityOf(target)) {
                     case DOWN -> false;
                     case REACHABLE -> !status.isUnknownOn(target, subject.name());
                     case LOST -> true;
@@ -264,16 +265,16 @@ public final class UncertainMigrations {
         return !mayBeThere
                 && answer(attempt, attempt.source(), subject) == ProbeAnswer.ABSENT
                 && status.nodes().stream()
-                        .filter(node -> !attempt.isEnd(node))
+                        .filter(node -> !attempt.involves(node))
                         .anyMatch(node -> answer(attempt, node, subject) == ProbeAnswer.RUNS);
     }
 
-    private NodeReachability reachOf(String name) {
+    private NodeReachability reachabilityOf(String name) {
         return inventoryBuilder.node(name).map(reachability).orElse(NodeReachability.DOWN);
     }
 
     private ProbeAnswer answer(RecordedMigration attempt, String host, MigratedResource subject) {
-        NodeReachability there = reachOf(host);
+        NodeReachability there = reachabilityOf(host);
         if (there == NodeReachability.DOWN) return ProbeAnswer.ABSENT;
         // Its history was deleted after the stop. A probe would write a new one, to be deleted
         // again.
@@ -315,7 +316,7 @@ public final class UncertainMigrations {
                         && subject.isSingle()
                         && !subject.removed()
                         && !resource.options().unmanaged()
-                        && reachOf(attempt.source()) == NodeReachability.REACHABLE
+                        && reachabilityOf(attempt.source()) == NodeReachability.REACHABLE
                         && nodeReport(attempt, attempt.source(), subject).lacksStop();
         if (lacksStop)
             source.ifPresent(node -> places.replace(node, Place.NOT_HERE, Place.LEFTOVER));

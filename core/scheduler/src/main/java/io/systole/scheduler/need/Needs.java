@@ -41,7 +41,7 @@ public final class Needs {
     }
 
     /// Returns the orderings by which the resource needs a minimum number of several others, on any nodes.
-    public List<Ordering.AtLeast> minimaOf(Primitive user) {
+    public List<Ordering.AtLeast> minimumOrderingsOf(Primitive user) {
         var parts = user.lineage();
         return minima.stream()
                 .filter(order ->

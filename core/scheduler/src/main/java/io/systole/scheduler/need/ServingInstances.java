@@ -80,7 +80,7 @@ public final class ServingInstances {
     public ServedBy servedBy(Event supplier, Primitive dependant) {
         var to = assignment.node(dependant);
         if (to.isEmpty()) return ServedBy.NOTHING;
-        var beside = then(supplier.resource(), supplier.task(), to.get());
+        var beside = afterTransition(supplier.resource(), supplier.task(), to.get());
         boolean lacksMember =
                 supplier.resource() instanceof Clone clone
                         && clone.children().stream()
@@ -101,7 +101,7 @@ public final class ServingInstances {
     }
 
     /// The instances in use on this node after the transition.
-    public Set<Primitive> then(Resource supplier, TaskName task, Node node) {
+    public Set<Primitive> afterTransition(Resource supplier, TaskName task, Node node) {
         if (!(supplier instanceof Clone)) return new LinkedHashSet<>(supplier.primitives());
         var serving = new LinkedHashSet<Primitive>();
         for (Primitive instance : instancesOf(supplier).then.getOrDefault(node, List.of()))

@@ -134,7 +134,7 @@ public final class Notifications {
         var pairs = new LinkedHashMap<String, String>();
         pairs.put("notify_stop_resource", instance.id());
         pairs.put("notify_stop_uname", node.name().value());
-        new NotifyWriter(planning, instance.top())
+        new InstanceNotificationPlanner(planning, instance.top())
                 .write(Task.STOP, new NotificationPhases(points), pairs, true);
     }
 
@@ -143,7 +143,7 @@ public final class Notifications {
     public static void planForInstances(Planning planning, Clone clone) {
         var draft = planning.draft();
         if (!clone.options().notifies()) return;
-        var writer = new NotifyWriter(planning, clone);
+        var writer = new InstanceNotificationPlanner(planning, clone);
         for (TaskName task : clone.isPromotable() ? ROLE_TASKS : TASKS) {
             var content =
                     NotificationContent.of(

@@ -20,15 +20,15 @@ final class AttributeObserver {
         this.situation = situation;
     }
 
-    List<VisibleAttributes> look() {
+    List<VisibleAttributes> observe() {
         return situation.inventory().nodes().stream()
                 .filter(node -> situation.of(node).online())
-                .map(this::look)
+                .map(this::observe)
                 .filter(attributes -> !attributes.lines().isEmpty())
                 .toList();
     }
 
-    private VisibleAttributes look(Node node) {
+    private VisibleAttributes observe(Node node) {
         var lines =
                 new TreeMap<>(node.attributes())
                         .entrySet().stream()

@@ -35,7 +35,7 @@ final class CloneObserver {
     }
 
     /// Must be called only once.
-    ResourceStatus.Clone look(Clone clone) {
+    ResourceStatus.Clone observe(Clone clone) {
         for (Resource instance : clone.children()) classify(clone, instance);
         return new ResourceStatus.Clone(
                 clone.id(), clone.childId(), flags(clone), shown, tallies(clone));
@@ -61,7 +61,7 @@ final class CloneObserver {
     }
 
     private void show(Resource instance) {
-        shown.add(observer.look(instance));
+        shown.add(observer.observe(instance));
     }
 
     /// Only primitives have operations, so a group isn't listed individually because of an operation on a member.

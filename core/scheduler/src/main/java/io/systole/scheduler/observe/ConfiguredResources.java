@@ -22,7 +22,7 @@ public final class ConfiguredResources {
 
     ConfiguredResources(Inventory inventory) {
         tree = inventory.cib().resources();
-        single = tree.single();
+        single = tree.unclonedPrimitives();
         for (var resource : inventory.all())
             if (resource instanceof Primitive it) primitives.putIfAbsent(it.baseId(), it);
     }
@@ -33,7 +33,7 @@ public final class ConfiguredResources {
     }
 
     /// Returns the VMs among [#single], or all of [#single] if none is a VM.
-    public List<String> machines() {
+    public List<String> vms() {
         List<String> vms = single().stream().filter(this::isVm).toList();
         return vms.isEmpty() ? List.copyOf(single()) : vms;
     }

@@ -30,7 +30,7 @@ final class FailureObserver {
         this.situation = situation;
     }
 
-    FailureSummary look() {
+    FailureSummary observe() {
         var operations =
                 situation.failedOperations().stream()
                         .filter(failed -> !failed.masked())

@@ -18,7 +18,7 @@ final class NodeObserver {
         this.situation = situation;
     }
 
-    NodeStatus look(Node node) {
+    NodeStatus observe(Node node) {
         return new NodeStatus(
                 node.name(), kind(node), state(node, situation.of(node)), health(node));
     }

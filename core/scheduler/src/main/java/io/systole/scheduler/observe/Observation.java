@@ -64,11 +64,11 @@ public final class Observation {
         var resources = new ResourceObserver(situation, pending);
         var statuses = new ArrayList<ResourceStatus>();
         for (Resource resource : inventory.topLevel())
-            resources.lookAtTopLevel(resource).ifPresent(statuses::add);
+            resources.observeTopLevel(resource).ifPresent(statuses::add);
         return new ObservedCluster(
                 inventory.options().maintenanceMode(),
                 new InstanceCounter().of(inventory.topLevel()),
-                inventory.nodes().stream().map(nodes::look).toList(),
+                inventory.nodes().stream().map(nodes::observe).toList(),
                 statuses);
     }
 
@@ -109,7 +109,7 @@ public final class Observation {
 
     /// Returns the messages shown before the status, about unfencing devices whose definition has changed.
     public synchronized List<String> notices() {
-        return new UnfencingNotices(situation).look();
+        return new UnfencingNotices(situation).messages();
     }
 
     public ConfiguredResources configured() {
@@ -217,18 +217,18 @@ public final class Observation {
                         .anyMatch(op -> op.isEnabled() && op.interval().isRecurring());
     }
 
-    public List<UnconfirmedFailureState> alarms() {
-        return situation.alarms().stream().map(UnconfirmedFailureState::of).toList();
+    public List<UnconfirmedFailureState> unconfirmedFailures() {
+        return situation.unconfirmedFailures().stream().map(UnconfirmedFailureState::of).toList();
     }
 
     /// Returns the attributes of the nodes that are online.
     public List<VisibleAttributes> attributes() {
-        return new AttributeObserver(situation).look();
+        return new AttributeObserver(situation).observe();
     }
 
     /// Returns the fail counts and failed operations.
     public synchronized FailureSummary failures() {
-        return new FailureObserver(situation).look();
+        return new FailureObserver(situation).observe();
     }
 
     /// Returns all nodes, in natural order.

@@ -41,18 +41,18 @@ final class ResourceObserver {
     }
 
     /// Returns the status of a top-level resource; empty for removed resources that don't run, and for internal ones.
-    Optional<ResourceStatus> lookAtTopLevel(Resource resource) {
+    Optional<ResourceStatus> observeTopLevel(Resource resource) {
         if (resource.isRemoved() && !RunningState.of(situation, resource).isFull())
             return Optional.empty();
         if (resource.metaIsTrue("internal_rsc")) return Optional.empty();
-        return Optional.of(look(resource));
+        return Optional.of(observe(resource));
     }
 
-    ResourceStatus look(Resource resource) {
+    ResourceStatus observe(Resource resource) {
         return switch (resource) {
             case Primitive primitive -> single(primitive);
             case Group group -> group(group);
-            case Clone clone -> new CloneObserver(situation, this, pending).look(clone);
+            case Clone clone -> new CloneObserver(situation, this, pending).observe(clone);
             case Bundle bundle -> bundle(bundle);
         };
     }

@@ -7,10 +7,10 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.Convergence;
+import io.systole.scheduler.migrationhistory.ConvergenceOptions;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.MigrationState;
-import io.systole.scheduler.migrationhistory.Transfer;
+import io.systole.scheduler.migrationhistory.TransferMode;
 import io.systole.scheduler.situation.Situation;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +69,7 @@ public record RunningMigration(
                         target.name(),
                         since,
                         PrimitiveState.limit(vm, situation).orElseThrow(),
-                        Convergence.of(inventory.policy(), vm, parameters).maxPause(),
+                        ConvergenceOptions.of(inventory.policy(), vm, parameters).maxPause(),
                         obstacle(vm, source, situation)));
     }
 
@@ -79,11 +79,12 @@ public record RunningMigration(
             return Optional.of(Obstacle.POLICY);
         var parameters = inventory.parameters(vm, Optional.of(source));
         boolean isSupported =
-                (Convergence.isQemu(vm, parameters)
+                (ConvergenceOptions.isQemu(vm, parameters)
                                 && isSystemLibvirt(parameters.getOrDefault("hypervisor", "")))
                         || vm.agent().type().equals("Xen");
         if (!isSupported || !vm.isUnique()) return Optional.of(Obstacle.AGENT);
-        if (Transfer.of(parameters) == Transfer.POST_COPY) return Optional.of(Obstacle.POST_COPY);
+        if (TransferMode.of(parameters) == TransferMode.POST_COPY)
+            return Optional.of(Obstacle.POST_COPY);
         boolean hasOnFail =
                 Stream.of(Task.MIGRATE_TO, Task.MIGRATE_FROM)
                         .map(task ->

@@ -17,10 +17,10 @@ final class UnfencingNotices {
         this.situation = situation;
     }
 
-    List<String> look() {
+    List<String> messages() {
         if (!situation.inventory().options().unfencing()) return List.of();
         var nodes = new LinkedHashSet<Node>();
-        for (RecoveryNeed finding : situation.findings())
+        for (RecoveryNeed finding : situation.recoveryNeeds())
             if (finding instanceof RecoveryNeed.FencingWanted wanted) nodes.add(wanted.node());
         if (nodes.isEmpty()) return List.of();
         var digests = new UnfencingDigests(situation);

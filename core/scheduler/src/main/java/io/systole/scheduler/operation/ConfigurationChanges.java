@@ -45,7 +45,7 @@ public final class ConfigurationChanges {
     public static void planDeferred(Planning planning) {
         var drift = planning.drift();
         var changes = new ConfigurationChanges(planning);
-        for (DeferredComparison deferred : drift.open()) {
+        for (DeferredComparison deferred : drift.deferredComparisons()) {
             var host =
                     deferred.connection()
                             .launcher()
@@ -58,7 +58,7 @@ public final class ConfigurationChanges {
     }
 
     private void plan(Difference difference) {
-        if (isPutOff(difference)) return;
+        if (isPostponed(difference)) return;
         switch (difference) {
             case Difference.AgentChanged(var resource, var node) ->
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
@@ -96,7 +96,7 @@ public final class ConfigurationChanges {
     }
 
     /// Whether a restart is postponed, because a resource that the cluster can't stop needs this one.
-    private boolean isPutOff(Difference difference) {
+    private boolean isPostponed(Difference difference) {
         return difference instanceof Difference.RestartNeeded
                 && assignment
                         .holds()

@@ -76,7 +76,7 @@ final class PrimitiveOperations {
             draft.obtain(resource, Task.START, assigned, Necessity.OPTIONAL).show();
         }
         planRestart(stopNeeded || startAlreadyRequired());
-        for (var change : RoleSteps.from(role, nextRole))
+        for (var change : RoleStep.from(role, nextRole))
             step(change.step(), assigned, Necessity.REQUIRED, false);
         stopLeftoversFirst();
         RecurringMonitors.plan(planning, resource);
@@ -109,9 +109,9 @@ final class PrimitiveOperations {
         for (Node node : activity.active()) {
             if (activity.migrations().leftovers().contains(node)
                     || !planning.assignment().of(node).isClean()) continue;
-            for (Action stop : draft.exactly(resource, Task.STOP, node))
+            for (Action stop : draft.actionsOn(resource, Task.STOP, node))
                 for (Node other : activity.migrations().leftovers())
-                    for (Action cleanUp : draft.exactly(resource, Task.STOP, other))
+                    for (Action cleanUp : draft.actionsOn(resource, Task.STOP, other))
                         draft.relate(cleanUp, stop, OrderFlag.PLAIN);
         }
     }
@@ -172,16 +172,16 @@ final class PrimitiveOperations {
     /// Plans the steps down to stopped and back to the current role. They are required only if the resource must stop.
     private void planRestart(boolean stopNeeded) {
         Necessity need = stopNeeded ? Necessity.REQUIRED : Necessity.OPTIONAL;
-        for (var change : RoleSteps.from(role, Role.STOPPED))
+        for (var change : RoleStep.from(role, Role.STOPPED))
             step(change.step(), current, need, true);
         if (role.above(nextRole) || isBlocked()) return;
-        for (var change : RoleSteps.from(Role.STOPPED, role)) {
+        for (var change : RoleStep.from(Role.STOPPED, role)) {
             boolean required = stopNeeded || (change.leadsTo() == Role.PROMOTED && promoteNeeded());
             step(change.step(), assigned, required ? Necessity.REQUIRED : Necessity.OPTIONAL, true);
         }
     }
 
-    private void step(RoleSteps step, Optional<Node> node, Necessity need, boolean restarting) {
+    private void step(RoleStep step, Optional<Node> node, Necessity need, boolean restarting) {
         switch (step) {
             case STOP -> stop(need, restarting);
             case START -> start(node, need, restarting);
@@ -236,11 +236,11 @@ final class PrimitiveOperations {
     private void promote(Optional<Node> node, Necessity need, boolean restarting) {
         boolean impossible =
                 node.map(n ->
-                                draft.exactly(resource, Task.START, n).stream()
+                                draft.actionsOn(resource, Task.START, n).stream()
                                         .anyMatch(s -> !s.isRunnable()))
                         .orElse(false);
         if (impossible) {
-            for (Action promote : draft.exactly(resource, Task.PROMOTE, node.get()))
+            for (Action promote : draft.actionsOn(resource, Task.PROMOTE, node.get()))
                 promote.setRunnable(false);
             return;
         }

@@ -33,7 +33,7 @@ public final class ReadinessRules implements Readiness {
         NodeCondition condition = assignment.of(node);
         boolean reachable =
                 condition.online() || (node.isGuest() && !condition.contact().needsReset());
-        if (!action.mayRunOnCoordinator() && (!reachable || condition.pending())) return IMPOSSIBLE;
+        if (!action.mayRunOnDc() && (!reachable || condition.pending())) return IMPOSSIBLE;
         if (action.prerequisite() == Action.Prerequisite.NOTHING) {
             boolean lostGuest = node.isGuest() && !situation.canFence(node);
             return lostGuest ? IMPOSSIBLE : READY_WITHOUT_REASON;

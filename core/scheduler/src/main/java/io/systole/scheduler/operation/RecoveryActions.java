@@ -31,7 +31,7 @@ public final class RecoveryActions {
             case RecoveryNeed.DemoteWanted(var resource, var node) ->
                     draft.obtain(resource, Task.DEMOTE, node, Necessity.REQUIRED);
             case RecoveryNeed.StopsNotNeeded(var resource, var node) -> {
-                for (Action stop : draft.exactly(resource, Task.STOP, node)) stop.makeOptional();
+                for (Action stop : draft.actionsOn(resource, Task.STOP, node)) stop.makeOptional();
             }
             case RecoveryNeed.RecurringActive(var resource, var node, var task, var interval) ->
                     draft.obtain(resource, task, interval, Optional.of(node), Necessity.OPTIONAL);

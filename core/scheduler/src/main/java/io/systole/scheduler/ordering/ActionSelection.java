@@ -142,7 +142,7 @@ public final class ActionSelection {
     private void consider(Action action) {
         if (seen.get(action.id())) return;
         seen.set(action.id());
-        action.uniteInputs();
+        action.mergeInputs();
         if (!isEligible(action)) return;
         chosen.add(action);
         for (Relation relation : action.before())
@@ -154,7 +154,7 @@ public final class ActionSelection {
         if (isUnmanaged(action)) return false;
         if (action.isPseudo() || action.is(Task.FENCE) || action.is(Task.SHUTDOWN)) return true;
         if (action.node().isEmpty()) return false;
-        if (action.mayRunOnCoordinator()) return true;
+        if (action.mayRunOnDc()) return true;
         Node node = action.node().get();
         var condition = assignment.of(node);
         if (node.isGuest() && !condition.contact().needsReset()) return true;

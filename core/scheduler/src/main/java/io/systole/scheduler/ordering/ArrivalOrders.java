@@ -44,7 +44,8 @@ record ArrivalOrders(
             case ALL -> orders.add(supplier, dependant, flags);
             case SAME_NODE -> {
                 Node to = assignment.node(user).orElseThrow();
-                for (Primitive server : serving.then(supplier.resource(), supplier.task(), to)) {
+                for (Primitive server :
+                        serving.afterTransition(supplier.resource(), supplier.task(), to)) {
                     boolean dispensable = isDispensable(supplier, server, user, to);
                     orders.add(
                             new Event(server, supplier.task()),
@@ -108,20 +109,20 @@ record ArrivalOrders(
     /// while that stays down; [RestartsAfterBoot] restarts it when the dependency comes up. No resource is restarted because an
     /// instance starts on its node, or is blocked there, while other instances stay up.
     private boolean isDispensable(Event supplier, Primitive server, Primitive user, Node to) {
-        if (!canGoOn(user)) return false;
+        if (!canKeepRunning(user)) return false;
         boolean ofClone = supplier.resource() instanceof Clone;
         if (ofClone && !situation.of(user).active().contains(to)) return false;
         if (user.isMigratable() && !serving.isUp(server, supplier.task())) return true;
         // An unmanaged resource keeps running, even if its own dependencies stop.
         if (!situation.of(server).managed()
                 && serving.isUp(server, supplier.task())
-                && canGoOn(server)) return true;
+                && canKeepRunning(server)) return true;
         return ofClone
                 && (!situation.of(server).active().contains(to) || situation.of(server).blocked())
                 && serving.staysUp(supplier.resource(), supplier.task());
     }
 
-    private boolean canGoOn(Primitive user) {
+    private boolean canKeepRunning(Primitive user) {
         var activity = situation.of(user);
         return !activity.failed()
                 && activity.active().stream()

@@ -45,7 +45,7 @@ record ColocatedMigrations(PlanDraft draft, Needs needs) {
     }
 
     private Optional<Action> on(Node node, Primitive resource, Task task) {
-        return draft.exactly(resource, task, node).stream().findFirst();
+        return draft.actionsOn(resource, task, node).stream().findFirst();
     }
 
     private void relate(

@@ -57,7 +57,7 @@ final class ColocationBlocking {
 
     /// Under `continuity` a resource that can migrate and stays on its node isn't stopped because its partner can't be
     /// started: either the partner has not been running beside it, or the partner is blocked and stays where it is.
-    private boolean goesOnWithout(Resource dependent, Resource primary) {
+    private boolean keepsRunningWithout(Resource dependent, Resource primary) {
         return situation.inventory().policy().has(Behavior.KEEP_BESIDE_BLOCKED)
                 && dependent instanceof Primitive primitive
                 && primitive.isMigratable()
@@ -81,7 +81,7 @@ final class ColocationBlocking {
         boolean arrives =
                 situation.of(primary).isLocationUncertain()
                         && situation.of(dependent).halfDone().isPresent();
-        if (arrives || goesOnWithout(dependent, primary)) return;
+        if (arrives || keepsRunningWithout(dependent, primary)) return;
         for (Action action : draft.all(dependent, task)) {
             if (!action.isRunnable()) continue;
             action.setRunnable(false);

@@ -45,7 +45,7 @@ public final class ConstraintOrders {
             PlanDraft draft, Ordering.AtLeast ordering, List<Event> firsts, List<Event> thens) {
         Action gate = draft.clusterAction(ordering.gate(), Optional.empty());
         gate.setPseudo(true);
-        gate.needsAtLeast(ordering.minimum());
+        gate.setMinimumRunnable(ordering.minimum());
         var passage = ActionOrder.side(gate);
         for (Event first : firsts)
             draft.order(end(first), passage, OrderFlag.GATE_COUNT, OrderFlag.SHOWS_THEN);

@@ -53,7 +53,7 @@ record DepartureOrders(
         var arriving =
                 servedBy == ServedBy.NOTHING
                         ? Set.<Primitive>of()
-                        : serving.then(
+                        : serving.afterTransition(
                                 supplier.resource(),
                                 supplier.task(),
                                 assignment.node(user).orElseThrow());

@@ -22,11 +22,11 @@ import io.systole.scheduler.planning.Planning;
 /// separately.
 ///
 /// A resource that doesn't run yet waits for the whole dependency, because that interrupts nothing. The rules are in
-/// [ArrivalOrders], [DepartureOrders], [MinimumOrders] and, for bundles, [ReplicaOrders].
+/// [ArrivalOrders], [DepartureOrders], [MinimumOrders] and, for bundles, [UsedReplicas].
 final class DependencyOrders {
     private final EventOrders orders;
     private final KeptDuringMove keptDuringMove;
-    private final ReplicaOrders replicas;
+    private final UsedReplicas replicas;
     private final MinimumOrders minima;
     private final ArrivalOrders arrivals;
     private final DepartureOrders departures;
@@ -40,7 +40,7 @@ final class DependencyOrders {
                 new RollingRestart(planning.draft(), situation, assignment, serving, handover);
         orders = new EventOrders(planning.draft(), situation);
         keptDuringMove = new KeptDuringMove(situation, planning.constraints(), assignment);
-        replicas = new ReplicaOrders(situation, assignment);
+        replicas = new UsedReplicas(situation, assignment);
         minima =
                 new MinimumOrders(
                         orders,

@@ -17,7 +17,7 @@ public final class DisplacedAfterFencing {
         var fencings = plan.chosen().stream().filter(PlannedAction::isFencing).toList();
         if (fencings.isEmpty()) return plan;
         var paths = new PlanPaths(plan);
-        var before = paths.upTo(fencings);
+        var before = paths.withPredecessors(fencings);
         return plan.withOrders(
                 fencings,
                 paths.chosen(it ->

@@ -32,13 +32,16 @@ final class InterleavedOrders {
     static boolean applies(Action first, Action then) {
         Resource of = first.resource().orElse(null);
         Resource other = then.resource().orElse(null);
-        if (of == null || other == null || of == other || !isMany(of) || !isMany(other))
-            return false;
+        if (of == null
+                || other == null
+                || of == other
+                || !isCloneOrBundle(of)
+                || !isCloneOrBundle(other)) return false;
         boolean goesDown = then.key().endsWith("_stop_0") || then.key().endsWith("_demote_0");
         return (goesDown ? of : other).metaIsTrue("interleave");
     }
 
-    private static boolean isMany(Resource resource) {
+    private static boolean isCloneOrBundle(Resource resource) {
         return resource instanceof Clone || resource instanceof Bundle;
     }
 

@@ -26,8 +26,8 @@ record KeptDuringMove(Situation situation, Constraints constraints, Assignment a
         Resource dependant = (inverse ? pair.first() : pair.then()).resource();
         boolean applies =
                 constraints.onMove(pair.constraintId(), dependant) == OnMove.KEEP
-                        && goesOn(pair.first().resource())
-                        && goesOn(pair.then().resource());
+                        && keepsRunning(pair.first().resource())
+                        && keepsRunning(pair.then().resource());
         if (!applies) return Optional.empty();
         return switch (pair.force()) {
             case MANDATORY, ONE_WAY, RESTARTING -> Optional.of(OrderFlags.of(OrderFlag.PLAIN));
@@ -41,13 +41,14 @@ record KeptDuringMove(Situation situation, Constraints constraints, Assignment a
     /// transition, possibly elsewhere.
     boolean isKept(Ordering.AtLeast ordering, Resource dependant) {
         if (constraints.onMove(ordering.constraintId(), dependant) != OnMove.KEEP
-                || !goesOn(dependant)) return false;
-        long running = ordering.firsts().stream().filter(first -> goesOn(first.resource())).count();
+                || !keepsRunning(dependant)) return false;
+        long running =
+                ordering.firsts().stream().filter(first -> keepsRunning(first.resource())).count();
         return running >= ordering.minimum();
     }
 
     /// Whether the resource runs, has not failed, and will run after the transition.
-    private boolean goesOn(Resource resource) {
+    private boolean keepsRunning(Resource resource) {
         var parts = resource.primitives();
         return parts.stream().anyMatch(this::staysUp)
                 && parts.stream().noneMatch(part -> situation.of(part).failed());

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /// dependencies go first. The controller starts migrations in the order in which the graph lists them.
 public final class MigrationPriority {
     private final List<Action> chosen;
-    private final Map<Action, List<Action>> followers = new HashMap<>();
+    private final Map<Action, List<Action>> predecessors = new HashMap<>();
     private final Map<Action, Integer> waiting = new HashMap<>();
     private final Map<Action, Integer> lengths = new HashMap<>();
 
@@ -34,7 +34,7 @@ public final class MigrationPriority {
 
     /// Sorts the migrations by urgency. All other actions keep their sequence.
     public static List<Action> sort(List<Action> chosen, Constraints constraints) {
-        long leaving = chosen.stream().filter(MigrationPriority::leaves).count();
+        long leaving = chosen.stream().filter(MigrationPriority::isMigrateTo).count();
         if (leaving == 0) return chosen;
         if (leaving == 1) return startsFirst(chosen);
         var priority = new MigrationPriority(chosen);
@@ -60,11 +60,13 @@ public final class MigrationPriority {
                                         && !it.agent().isFenceDevice()
                                         && !(it.top() instanceof Clone));
         return isAnyDown
-                ? actions.stream().sorted(Comparator.comparing(MigrationPriority::leaves)).toList()
+                ? actions.stream()
+                        .sorted(Comparator.comparing(MigrationPriority::isMigrateTo))
+                        .toList()
                 : actions;
     }
 
-    private static boolean leaves(Action action) {
+    private static boolean isMigrateTo(Action action) {
         return action.is(Task.MIGRATE_TO);
     }
 
@@ -72,7 +74,7 @@ public final class MigrationPriority {
         var departures = new HashMap<Resource, Action>();
         for (Action action : chosen) {
             waiting.put(action, 0);
-            if (leaves(action)) action.resource().ifPresent(it -> departures.put(it, action));
+            if (isMigrateTo(action)) action.resource().ifPresent(it -> departures.put(it, action));
         }
         for (Action action : chosen) {
             for (Relation relation : action.before())
@@ -99,7 +101,7 @@ public final class MigrationPriority {
     }
 
     private void link(Action first, Action then) {
-        followers.computeIfAbsent(then, _ -> new ArrayList<>()).add(first);
+        predecessors.computeIfAbsent(then, _ -> new ArrayList<>()).add(first);
         waiting.merge(first, 1, Integer::sum);
     }
 
@@ -111,7 +113,7 @@ public final class MigrationPriority {
         while (!ends.isEmpty()) {
             Action end = ends.remove();
             int length = lengths.getOrDefault(end, 0) + weight(end);
-            for (Action first : followers.getOrDefault(end, List.of())) {
+            for (Action first : predecessors.getOrDefault(end, List.of())) {
                 lengths.merge(first, length, Math::max);
                 if (waiting.merge(first, -1, Integer::sum) == 0) ends.add(first);
             }
@@ -129,7 +131,7 @@ public final class MigrationPriority {
 
     private List<Action> sorted() {
         var departures = new ArrayList<Action>();
-        for (Action action : chosen) if (leaves(action)) departures.add(action);
+        for (Action action : chosen) if (isMigrateTo(action)) departures.add(action);
         departures.sort(
                 Comparator.comparing((Action action) -> lengths.getOrDefault(action, 0))
                         .thenComparing(
@@ -137,7 +139,7 @@ public final class MigrationPriority {
                         .reversed());
         var sorted = new ArrayList<Action>(chosen.size());
         var next = departures.iterator();
-        for (Action action : chosen) sorted.add(leaves(action) ? next.next() : action);
+        for (Action action : chosen) sorted.add(isMigrateTo(action) ? next.next() : action);
         return sorted;
     }
 }

@@ -164,7 +164,7 @@ final class OrderFlagRules {
 
         private void count() {
             if (then.resource().isPresent() || !seenFirst.runnable()) return;
-            then.countRunnableFirsts(then.runnableFirsts() + 1);
+            then.setRunnableFirsts(then.runnableFirsts() + 1);
             if (then.runnableFirsts() >= then.minimumRunnable() && !then.isRunnable()) {
                 then.setRunnable(true);
                 thenChanged = true;

@@ -25,10 +25,10 @@ public final class PlanSettler {
         Policy policy = situation.inventory().policy();
         var needs = new Needs(planning.constraints());
         var relations = new OrderRelations(draft, assignment);
-        var orders = new LiveEquivalents(situation).expand(draft.orders());
+        var orders = new MigrationOrderTranslator(situation).expand(draft.orders());
         for (var order : orders) relations.apply(order);
         if (policy.has(Behavior.ORDER_AROUND_MIGRATIONS)) {
-            new LiveArrivals(draft, assignment).add();
+            new MigrationTargetOrders(draft, assignment).add();
 
             new ColocatedMigrations(draft, needs).add(assignment);
             ProbesBeforeStops.add(draft, planning.situation(), needs);

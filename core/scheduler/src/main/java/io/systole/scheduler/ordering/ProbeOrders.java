@@ -53,7 +53,7 @@ final class ProbeOrders {
         Node node = shutdown.node().orElseThrow();
         for (Resource resource : assignment.topLevel())
             for (Primitive primitive : resource.primitives())
-                for (Action probe : draft.exactly(primitive, Task.MONITOR, node))
+                for (Action probe : draft.actionsOn(primitive, Task.MONITOR, node))
                     draft.relate(probe, shutdown, OrderFlag.PLAIN);
     }
 

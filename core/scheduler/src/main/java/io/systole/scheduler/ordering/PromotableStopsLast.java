@@ -37,7 +37,7 @@ public final class PromotableStopsLast {
             ActionPlan plan, Situation situation, Predicate<Primitive> isUrgent) {
         this.plan = plan;
         this.paths = new PlanPaths(plan);
-        this.recoveries = Recoveries.in(paths, situation);
+        this.recoveries = Recoveries.find(paths, situation);
         this.isUrgent = isUrgent;
     }
 
@@ -79,13 +79,13 @@ public final class PromotableStopsLast {
     private List<PlannedAction> delayedWith(PlannedAction stop) {
         List<PlannedAction> delayed = List.of(stop);
         while (true) {
-            var later = paths.from(delayed);
+            var later = paths.withSuccessors(delayed);
             if (later.stream().anyMatch(this::cannotWait)) return List.of();
             var more = new LinkedHashSet<>(delayed);
             for (PlannedAction action : later)
                 if (Recoveries.bringsUp(action))
                     more.addAll(paths.chosen(it -> it.isOfSameResourceAs(action) && takesDown(it)));
-            var all = paths.upTo(more).stream().filter(this::takesDown).toList();
+            var all = paths.withPredecessors(more).stream().filter(this::takesDown).toList();
             if (delayed.containsAll(all)) return delayed;
             delayed = all;
         }

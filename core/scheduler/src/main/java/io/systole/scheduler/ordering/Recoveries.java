@@ -16,8 +16,8 @@ public final class Recoveries {
 
     /// Returns the starts and promotions of resources that have failed, are lost or are stopped, and of those that restart with
     /// them. Fence devices don't count, nor does an anonymous clone instance while another one is up.
-    public static Set<PlannedAction> in(PlanPaths paths, Situation situation) {
-        var found = paths.from(paths.chosen(it -> bringsUp(it) && isDown(it, situation)));
+    public static Set<PlannedAction> find(PlanPaths paths, Situation situation) {
+        var found = paths.withSuccessors(paths.chosen(it -> bringsUp(it) && isDown(it, situation)));
         found.removeIf(it -> !bringsUp(it) || (isAnonymous(it) && !isDown(it, situation)));
         return found;
     }

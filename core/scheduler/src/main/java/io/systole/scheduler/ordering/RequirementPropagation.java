@@ -89,7 +89,7 @@ final class RequirementPropagation {
     private void settle(Action then) {
         var remembered = Stored.of(then);
         if (then.minimumRunnable() > 0) {
-            then.countRunnableFirsts(0);
+            then.setRunnableFirsts(0);
             then.setRunnable(false);
         }
         boolean thenChanged = false;

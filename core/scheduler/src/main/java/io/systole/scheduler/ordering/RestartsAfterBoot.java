@@ -109,7 +109,7 @@ final class RestartsAfterBoot {
     }
 
     private boolean isStopped(Primitive resource, Node node) {
-        return draft.exactly(resource, Task.STOP, node).stream()
+        return draft.actionsOn(resource, Task.STOP, node).stream()
                 .anyMatch(it -> it.isRequired() && it.isRunnable() && !it.isMigratable());
     }
 
@@ -126,7 +126,7 @@ final class RestartsAfterBoot {
     private void restart(Primitive user, List<Action> boots) {
         for (Action boot : boots) {
             for (Action stop :
-                    draft.exactly(user, Task.STOP, situation.of(user).active().getFirst()))
+                    draft.actionsOn(user, Task.STOP, situation.of(user).active().getFirst()))
                 draft.addRelation(stop, boot, OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS));
             for (Action start : draft.all(user, Task.START)) {
                 draft.addRelation(

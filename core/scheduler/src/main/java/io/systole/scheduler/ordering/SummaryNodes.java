@@ -98,7 +98,7 @@ public final class SummaryNodes {
     private Optional<Action> lookUp(Primitive resource, TaskName task, Optional<Node> node) {
         List<Action> found =
                 node.isPresent()
-                        ? draft.adopting(resource, task, node.get())
+                        ? draft.assignAndFindOn(resource, task, node.get())
                         : draft.all(resource, task);
         return found.stream().findFirst();
     }

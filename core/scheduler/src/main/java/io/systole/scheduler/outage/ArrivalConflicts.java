@@ -28,7 +28,7 @@ public final class ArrivalConflicts {
     private final ActionPlan plan;
     private final PlanPaths paths;
     private final Constraints constraints;
-    private final boolean weighs;
+    private final boolean usesUtilization;
     private final Map<Node, List<PlannedAction>> arrivals = new HashMap<>();
 
     public ArrivalConflicts(ImpactAnalysis analysis) {
@@ -36,7 +36,8 @@ public final class ArrivalConflicts {
         this.plan = analysis.plan();
         this.paths = new PlanPaths(plan);
         this.constraints = analysis.constraints().all();
-        this.weighs = situation.inventory().options().placement() != PlacementStrategy.DEFAULT;
+        this.usesUtilization =
+                situation.inventory().options().placement() != PlacementStrategy.DEFAULT;
         for (PlannedAction action : plan.chosen())
             target(action)
                     .ifPresent(node ->
@@ -69,13 +70,13 @@ public final class ArrivalConflicts {
         Primitive arriving = arrival.primitive().orElseThrow();
         var leaving = leaving(node, arriving);
         if (leaving.isEmpty()) return List.of();
-        var earlier = paths.upTo(List.of(arrival));
+        var earlier = paths.withPredecessors(List.of(arrival));
         var late = new ArrayList<Primitive>();
         leaving.forEach((resident, stop) -> {
             if (!earlier.contains(stop)) late.add(resident);
         });
         if (late.isEmpty()) return List.of();
-        if (weighs && isOverfull(node, arrival, leaving, late)) return late;
+        if (usesUtilization && isOverfull(node, arrival, leaving, late)) return late;
         late.removeIf(resident -> !mustNotMeet(arriving, resident));
         return late;
     }
@@ -100,7 +101,7 @@ public final class ArrivalConflicts {
             Map<Primitive, PlannedAction> leaving,
             List<Primitive> late) {
         Primitive arriving = arrival.primitive().orElseThrow();
-        var later = paths.from(List.of(arrival));
+        var later = paths.withSuccessors(List.of(arrival));
         var there = new HashSet<Primitive>();
         Utilization free = Utilization.read(node.utilization());
         for (Primitive resident : situation.runningOn(node)) {

@@ -17,7 +17,7 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
 
     Justification justification(Primitive resource, Cause cause) {
         if (cause.kind().isForced()) return Justification.FORCED;
-        if (cause.kind().isAskedFor()) return Justification.CONSENTED;
+        if (cause.kind().isRequested()) return Justification.CONSENTED;
         if (isByShutdown(cause)) return Justification.CONSENTED;
         if (cause.kind().isNeedless()) return Justification.UNASKED;
         boolean consented =
@@ -50,7 +50,7 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
                         || cause.kind() == InterruptionCause.NO_PLACE;
         if (!goesNowhere || resource.meta("on-drain").isPresent()) return false;
         for (Primitive first : constraintIndex.dependencies(resource))
-            if (goesOnLive(first)) return true;
+            if (isMigratableAndStaysUp(first)) return true;
         return false;
     }
 
@@ -60,10 +60,10 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
                 (resource.meta("on-drain").isPresent() && mayBeStopped(resource))
                         || constraintIndex.onMove(next, resource) == OnMove.RESTART;
         if (isSet) return true;
-        return mayBeStopped(resource) && !goesOnLive(next);
+        return mayBeStopped(resource) && !isMigratableAndStaysUp(next);
     }
 
-    private boolean goesOnLive(Primitive resource) {
+    private boolean isMigratableAndStaysUp(Primitive resource) {
         return resource.isMigratable()
                 && situation.of(resource).isActive()
                 && effects.interruption(resource).isEmpty();

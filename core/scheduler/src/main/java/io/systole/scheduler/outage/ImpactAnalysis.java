@@ -34,7 +34,7 @@ public final class ImpactAnalysis {
     private final List<Interruption> interruptions = new ArrayList<>();
     private final ConstraintIndex constraintIndex;
     private final DirectCauses own;
-    private final OutageCauses culprits;
+    private final OutageCauses possibleCauses;
     private final Set<Primitive> leaving;
     private final Assignment assignment;
     private final ActionPlan plan;
@@ -50,7 +50,7 @@ public final class ImpactAnalysis {
         this.effects = new PlanEffects(situation, assignment, plan);
         this.constraintIndex = new ConstraintIndex(situation.inventory(), constraints);
         this.own = new DirectCauses(effects, drift, constraintIndex);
-        this.culprits = new OutageCauses(effects, constraintIndex, own);
+        this.possibleCauses = new OutageCauses(effects, constraintIndex, own);
         var consent = new Consent(constraintIndex, effects, situation);
         this.assignment = assignment;
         this.plan = plan;
@@ -60,7 +60,7 @@ public final class ImpactAnalysis {
             if (!(resource instanceof Primitive primitive) || isIgnored(primitive)) continue;
             var effect = effects.interruption(primitive);
             if (effect.isEmpty()) continue;
-            var cause = culprits.of(primitive);
+            var cause = possibleCauses.of(primitive);
             var allowed = consent.justification(primitive, cause);
             var it = effect.get();
             interruptions.add(new Interruption(primitive, it.from(), it.to(), cause, allowed));
@@ -202,9 +202,9 @@ public final class ImpactAnalysis {
         return own.of(resource).filter(it -> it != InterruptionCause.DRAIN_STOPS).isPresent();
     }
 
-    /// See [OutageCauses#suspects].
-    public Stream<Primitive> culprits(Primitive resource, boolean widely) {
-        return culprits.suspects(resource, widely);
+    /// See [OutageCauses#possibleCauses].
+    public Stream<Primitive> possibleCauses(Primitive resource, boolean widely) {
+        return possibleCauses.possibleCauses(resource, widely);
     }
 
     /// The resources that are held where they are.

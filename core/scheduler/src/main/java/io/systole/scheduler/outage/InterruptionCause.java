@@ -58,7 +58,7 @@ public enum InterruptionCause {
     }
 
     /// Whether the interruption was requested, and with it that of all dependants.
-    public boolean isAskedFor() {
+    public boolean isRequested() {
         return switch (this) {
             case DISABLED,
                     STOP_ALL,

@@ -52,7 +52,7 @@ record LeavingInstances(Situation situation, Assignment assignment, PlanEffects 
                 && home.online()
                 && !effects.isFenced(host)
                 && !interruption.cause().kind().isForced()
-                && !interruption.cause().kind().isAskedFor()
+                && !interruption.cause().kind().isRequested()
                 && isRedundant(resource);
     }
 

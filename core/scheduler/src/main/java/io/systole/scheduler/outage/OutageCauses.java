@@ -57,7 +57,7 @@ final class OutageCauses {
     /// that the reasons of its actions name.
     ///
     /// @param widely whether to add those whose impossible actions it waits for, and those that it is ordered after
-    Stream<Primitive> suspects(Primitive resource, boolean widely) {
+    Stream<Primitive> possibleCauses(Primitive resource, boolean widely) {
         var found = new ArrayList<Primitive>();
         Cause cause = traced.get(resource);
         if (cause != null && !cause.isOwn()) found.add(cause.chain().get(1));
@@ -92,7 +92,7 @@ final class OutageCauses {
     }
 
     private static boolean mayBePrevented(Cause cause) {
-        return !cause.kind().isForced() && !cause.kind().isAskedFor();
+        return !cause.kind().isForced() && !cause.kind().isRequested();
     }
 
     /// Returns the cause of a dependency whose interruption can't be prevented. If there is one, holding other dependencies is
@@ -257,17 +257,17 @@ final class OutageCauses {
     private List<Primitive> named(Primitive resource) {
         var seen = new HashSet<PlannedAction>();
         var culprits = steps(resource).flatMap(step -> plan.culprit(step).stream());
-        return culprits.flatMap(it -> behind(it, seen)).toList();
+        return culprits.flatMap(it -> primitivesBehind(it, seen)).toList();
     }
 
-    private Stream<Primitive> behind(PlannedAction action, Set<PlannedAction> seen) {
+    private Stream<Primitive> primitivesBehind(PlannedAction action, Set<PlannedAction> seen) {
         if (!seen.add(action)) return Stream.empty();
         if (action.primitive().isPresent()) return action.primitive().stream();
         return Stream.concat(
-                plan.culprit(action).stream().flatMap(it -> behind(it, seen)),
+                plan.culprit(action).stream().flatMap(it -> primitivesBehind(it, seen)),
                 action.resource()
                         .map(this::parts)
-                        .orElseGet(() -> inputs(action).flatMap(it -> behind(it, seen))));
+                        .orElseGet(() -> inputs(action).flatMap(it -> primitivesBehind(it, seen))));
     }
 
     private Stream<Primitive> impossible(

@@ -100,7 +100,7 @@ public final class PlanCost {
         boolean isAvoidable =
                 couldMigrate
                         || cause == InterruptionCause.DISPLACED
-                        || !(cause.isForced() || cause.isAskedFor());
+                        || !(cause.isForced() || cause.isRequested());
         return new Loss(it.resource(), harm, isAvoidable && !isSurplus(it, analysis));
     }
 
@@ -166,7 +166,7 @@ public final class PlanCost {
                         .exceed(other.faults(), true);
     }
 
-    public boolean breachesMoreThan(PlanCost other) {
+    public boolean hasMoreViolationsThan(PlanCost other) {
         return faults().breaches() > other.faults().breaches();
     }
 

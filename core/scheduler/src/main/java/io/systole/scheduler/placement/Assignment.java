@@ -72,7 +72,7 @@ public final class Assignment {
     }
 
     /// Returns a copy with the changes that the planning of probes has made.
-    public Assignment withProbeResults(DiscoveryLimits limits) {
+    public Assignment withDiscoveryLimits(DiscoveryLimits limits) {
         if (limits.numbered().isEmpty() && limits.excludedNodes().isEmpty()) return this;
         var changed = new ArrayList<>(placements);
         for (Clone clone : limits.numbered())

@@ -74,10 +74,10 @@ public final class Holds {
     }
 
     /// Whether the resource, or a part of it, has a fixed placement.
-    public boolean concern(Resource resource) {
+    public boolean affects(Resource resource) {
         if (holds.isEmpty()) return false;
         if (resource instanceof Primitive) return of(resource).isPresent();
-        for (Resource child : resource.children()) if (concern(child)) return true;
+        for (Resource child : resource.children()) if (affects(child)) return true;
         return false;
     }
 
@@ -85,7 +85,7 @@ public final class Holds {
         return of(resource).filter(Hold.class::isInstance).map(Hold.class::cast);
     }
 
-    public boolean moves(Resource resource) {
+    public boolean isDirected(Resource resource) {
         return of(resource).filter(DirectedMove.class::isInstance).isPresent();
     }
 
@@ -96,7 +96,7 @@ public final class Holds {
     }
 
     /// Whether a resource is held on this node.
-    public boolean existOn(Node node) {
+    public boolean hasHoldOn(Node node) {
         return inPlace().stream().anyMatch(hold -> hold.node() == node);
     }
 

@@ -105,7 +105,7 @@ public final class NodeScores {
     /// Resources are never probed on a bundle's own node.
     private void startEntry(Node node) {
         entered = null;
-        if (node.isInsideBundle()) discover(node, ResourceDiscovery.NEVER);
+        if (node.isInsideBundle()) setDiscovery(node, ResourceDiscovery.NEVER);
     }
 
     /// Adds to a node that already has an entry.
@@ -117,7 +117,7 @@ public final class NodeScores {
         set(node, Score.MINUS_INFINITY, cause, detail);
     }
 
-    public void discover(Node node, ResourceDiscovery mode) {
+    public void setDiscovery(Node node, ResourceDiscovery mode) {
         if (discovery == null) {
             if (mode == ResourceDiscovery.ALWAYS) return;
             discovery = new ResourceDiscovery[scores.length];
@@ -138,7 +138,7 @@ public final class NodeScores {
         return counters == null ? 0 : counters[node.index()];
     }
 
-    public void count(Node node) {
+    public void incrementCounter(Node node) {
         if (counters == null) counters = new int[scores.length];
         counters[node.index()]++;
     }

@@ -53,7 +53,7 @@ public final class Action {
     private boolean pseudo;
     private boolean migratable;
     private boolean shown;
-    private boolean mayRunOnCoordinator;
+    private boolean mayRunOnDc;
     private boolean rescheduled;
     private boolean abortsMigration;
     private boolean cleansUp;
@@ -169,8 +169,8 @@ public final class Action {
         return shown;
     }
 
-    public boolean mayRunOnCoordinator() {
-        return mayRunOnCoordinator;
+    public boolean mayRunOnDc() {
+        return mayRunOnDc;
     }
 
     /// Whether a recurring operation has to be scheduled again although it exists.
@@ -238,7 +238,7 @@ public final class Action {
     // The following methods change the action while the plan is built and settled.
 
     /// Assigns a node to an action that has none yet.
-    public void adopt(Node newNode) {
+    public void assignNode(Node newNode) {
         if (node != null)
             throw new IllegalStateException(
                     this + " is on " + node + " already, not on " + newNode);
@@ -274,8 +274,8 @@ public final class Action {
         shown = true;
     }
 
-    public void allowOnCoordinator() {
-        mayRunOnCoordinator = true;
+    public void allowOnDc() {
+        mayRunOnDc = true;
     }
 
     public void reschedule() {
@@ -290,7 +290,7 @@ public final class Action {
         cleansUp = true;
     }
 
-    public void cancels(TaskName taskName) {
+    public void turnIntoCancellation(TaskName taskName) {
         cancelledTask = taskName;
         task = Task.CANCEL;
         revision.advance();
@@ -304,11 +304,11 @@ public final class Action {
         priority = newPriority;
     }
 
-    public void needsAtLeast(int minimum) {
+    public void setMinimumRunnable(int minimum) {
         minimumRunnable = minimum;
     }
 
-    public void countRunnableFirsts(int count) {
+    public void setRunnableFirsts(int count) {
         runnableFirsts = count;
     }
 
@@ -380,7 +380,7 @@ public final class Action {
     }
 
     /// Sorts the relations to earlier actions by action id, and merges those that lead to the same action.
-    public void uniteInputs() {
+    public void mergeInputs() {
         if (before.size() < 2) return;
         // The sort is stable, so the newest of several relations with an action absorbs the others.
         Collections.reverse(before);

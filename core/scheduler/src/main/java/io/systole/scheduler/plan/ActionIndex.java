@@ -40,7 +40,7 @@ final class ActionIndex {
         /// Gives this node to all actions that have none.
         void adopt(Node node) {
             if (withoutNode == 0) return;
-            for (Action action : all) if (action.node().isEmpty()) action.adopt(node);
+            for (Action action : all) if (action.node().isEmpty()) action.assignNode(node);
             withoutNode = 0;
             var there = new ArrayList<Action>();
             for (Action action : all) if (action.isOn(node)) there.add(action);

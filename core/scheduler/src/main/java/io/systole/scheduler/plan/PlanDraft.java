@@ -103,7 +103,7 @@ public final class PlanDraft {
                 known.isEmpty()
                         ? make(resource, task, interval, node.orElse(null), necessity)
                         : known.getFirst();
-        updateNeed(found, resource, necessity);
+        updateNecessity(found, resource, necessity);
         if (found.node().isPresent() && !found.knowsOwnParameters() && !found.isPseudo())
             found.setOwnParameters(details.parametersOf(found, found.node().get()));
         if (!found.isPseudo()) updateRunnable(found);
@@ -134,7 +134,7 @@ public final class PlanDraft {
         details.metaOf(resource, task, interval, key).forEach(action::setMeta);
         action.setPrerequisite(details.prerequisiteOf(resource, task));
         if (necessity == Necessity.REQUIRED) action.require();
-        if (task.equals(Task.FORGET_HISTORY)) action.allowOnCoordinator();
+        if (task.equals(Task.FORGET_HISTORY)) action.allowOnDc();
         register(action);
 
         return action;
@@ -142,7 +142,7 @@ public final class PlanDraft {
 
     /// Adds a required operation, even if one with the same key exists. It can't be looked up, so no order by task applies to
     /// it.
-    public Action another(Resource resource, TaskName task, Interval interval, Node node) {
+    public Action addUnindexed(Resource resource, TaskName task, Interval interval, Node node) {
         Action action = unlisted(resource, task, interval, node, Necessity.REQUIRED);
         action.setOwnParameters(details.parametersOf(action, node));
         updateRunnable(action);
@@ -160,7 +160,7 @@ public final class PlanDraft {
         return revision.number();
     }
 
-    private void updateNeed(Action action, Resource resource, Necessity necessity) {
+    private void updateNecessity(Action action, Resource resource, Necessity necessity) {
         boolean isUnmanaged =
                 !details.isManaged(resource)
                         && action.node().isPresent()
@@ -202,7 +202,7 @@ public final class PlanDraft {
     /// made from the history.
     public Action cancel(Primitive resource, TaskName task, Interval interval, Node node) {
         Action action = obtain(resource, task, interval, Optional.of(node), Necessity.REQUIRED);
-        if (action.cancelledTask().isEmpty()) action.cancels(task);
+        if (action.cancelledTask().isEmpty()) action.turnIntoCancellation(task);
         action.setMeta("operation", task.toString());
         action.setMeta("interval", Long.toString(interval.millis()));
         return action;
@@ -229,14 +229,14 @@ public final class PlanDraft {
             Resource resource, String key, TaskName task, Node node, Necessity necessity) {
         var known = actionIndex(resource).named(key, node);
         if (known.isPresent()) {
-            updateNeed(known.get(), resource, necessity);
+            updateNecessity(known.get(), resource, necessity);
             return known.get();
         }
         var action = new Action(revision, actions.size() + 1, key, task, 0, resource, node);
         details.metaOf(resource, task, Interval.ONCE, key).forEach(action::setMeta);
         register(action);
         actionIndex(resource).addNamed(action);
-        updateNeed(action, resource, necessity);
+        updateNecessity(action, resource, necessity);
         action.setOwnParameters(details.parametersOf(action, node));
         updateRunnable(action);
         return action;
@@ -278,7 +278,7 @@ public final class PlanDraft {
     }
 
     /// Returns the non-recurring actions for this task on this node, oldest first. Actions without a node get this one first.
-    public List<Action> adopting(Resource resource, TaskName task, Node node) {
+    public List<Action> assignAndFindOn(Resource resource, TaskName task, Node node) {
         return actionIndex(resource).adopting(node, task, 0);
     }
 
@@ -293,12 +293,12 @@ public final class PlanDraft {
     }
 
     /// Returns the non-recurring actions for this task on exactly this node, oldest first.
-    public List<Action> exactly(Resource resource, TaskName task, Node node) {
+    public List<Action> actionsOn(Resource resource, TaskName task, Node node) {
         return actionIndex(resource).on(node, task, 0);
     }
 
     /// Returns the actions for this task and interval on exactly this node, oldest first.
-    public List<Action> exactly(Resource resource, TaskName task, Interval interval, Node node) {
+    public List<Action> actionsOn(Resource resource, TaskName task, Interval interval, Node node) {
         return actionIndex(resource).on(node, task, interval.millis());
     }
 

@@ -24,12 +24,12 @@ public final class PlanPaths {
     }
 
     /// Returns these actions and all that they wait for.
-    public Set<PlannedAction> upTo(Collection<PlannedAction> actions) {
+    public Set<PlannedAction> withPredecessors(Collection<PlannedAction> actions) {
         return reachable(actions, this::inputsOf);
     }
 
     /// Returns these actions and all that wait for them.
-    public Set<PlannedAction> from(Collection<PlannedAction> actions) {
+    public Set<PlannedAction> withSuccessors(Collection<PlannedAction> actions) {
         return reachable(actions, it -> followers.getOrDefault(it, List.of()));
     }
 

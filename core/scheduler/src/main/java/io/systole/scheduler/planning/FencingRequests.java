@@ -74,12 +74,12 @@ public final class FencingRequests {
         fence.setMeta("on_node", node.name().value());
         fence.setMeta("on_node_uuid", node.id());
         fence.setMeta("stonith_action", fenceAction);
-        digests.ifPresent(all -> sign(fence, all.of(node)));
+        digests.ifPresent(all -> addDigests(fence, all.of(node)));
         return fence;
     }
 
     /// Adds the unfencing digests to the action. The node stores them, so that a later change is noticed.
-    private static void sign(Action fence, UnfencingDigests.Summary summary) {
+    private static void addDigests(Action fence, UnfencingDigests.Summary summary) {
         fence.setMeta("digests-all", summary.all());
         fence.setMeta("digests-secure", summary.secure());
         if (fence.isUnfencing() && summary.isOutdated()) fence.require();

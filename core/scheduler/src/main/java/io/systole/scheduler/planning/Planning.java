@@ -65,6 +65,6 @@ public final class Planning {
     }
 
     public void noteProbes(DiscoveryLimits limits) {
-        assignment = assignment.withProbeResults(limits);
+        assignment = assignment.withDiscoveryLimits(limits);
     }
 }

@@ -16,13 +16,13 @@ final class FailureThresholds {
     private record Place(Resource resource, Node node) {}
 
     private final ScoreTableBuilder builder;
-    private final Set<Place> forgiven = new HashSet<>();
+    private final Set<Place> expiredFailures = new HashSet<>();
 
     private FailureThresholds(ScoreTableBuilder builder) {
         this.builder = builder;
-        for (RecoveryNeed finding : builder.situation().findings())
+        for (RecoveryNeed finding : builder.situation().recoveryNeeds())
             if (finding instanceof RecoveryNeed.FailuresExpired expired)
-                forgiven.add(new Place(expired.resource(), expired.node()));
+                expiredFailures.add(new Place(expired.resource(), expired.node()));
     }
 
     static void applyWithExclusiveDiscovery(ScoreTableBuilder builder) {
@@ -50,7 +50,7 @@ final class FailureThresholds {
     private boolean isReached(Primitive primitive, Node node) {
         int threshold = primitive.options().migrationThreshold();
         if (threshold == 0 || builder.situation().of(primitive).failureIgnored()) return false;
-        if (forgiven.contains(new Place(primitive, node))) return false;
+        if (expiredFailures.contains(new Place(primitive, node))) return false;
         int failures = builder.situation().failCount(primitive, node);
         return failures > 0 && failures >= threshold;
     }

@@ -78,7 +78,7 @@ final class InitialScores {
         boolean inTheSameBundle = bundle.filter(resource.topIncludingBundle()::equals).isPresent();
         if (isMadeLater || !inTheSameBundle) {
             enter(table, node, Score.MINUS_INFINITY);
-            table.discover(node, ResourceDiscovery.NEVER);
+            table.setDiscovery(node, ResourceDiscovery.NEVER);
         } else if (!(resource instanceof Bundle)) {
             enter(table, node, node.configuredScore());
         }
@@ -86,7 +86,7 @@ final class InitialScores {
 
     private static void enter(NodeScores table, Node node, Score score) {
         table.set(node, score, Cause.NODE, "");
-        table.discover(node, ResourceDiscovery.ALWAYS);
+        table.setDiscovery(node, ResourceDiscovery.ALWAYS);
     }
 
     /// Whether the resource is, or belongs to, the instance inside a bundle's container.
@@ -105,7 +105,7 @@ final class InitialScores {
                                 .ifPresent(instance -> {
                                     var table = new NodeScores(inventory.nodes());
                                     table.set(node, INSIDE, Cause.BUNDLE, bundle.id());
-                                    table.discover(node, ResourceDiscovery.EXCLUSIVE);
+                                    table.setDiscovery(node, ResourceDiscovery.EXCLUSIVE);
                                     tables.set(instance.index(), table);
                                 });
                     });

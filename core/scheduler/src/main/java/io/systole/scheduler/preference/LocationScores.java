@@ -59,14 +59,14 @@ final class LocationScores {
     private void add(Resource resource, Location location, Weight weight) {
         if (!location.appliesTo(builder.situation().of(resource).requestedRole())) return;
         NodeScores table = builder.of(resource);
-        for (Location.Wish nodeScore : location.wishes()) {
+        for (Location.NodeScore nodeScore : location.wishes()) {
             var node = nodeScore.node();
             Score score = weight == Weight.FULL ? nodeScore.score() : Score.ZERO;
             table.add(node, Score.ZERO, score, Cause.LOCATION, location.id());
             ResourceDiscovery before = table.discovery(node);
             ResourceDiscovery after = before.orStronger(location.discovery());
             if (after == before) continue;
-            table.discover(node, after);
+            table.setDiscovery(node, after);
             if (after == ResourceDiscovery.EXCLUSIVE) builder.markExclusive(resource);
         }
     }

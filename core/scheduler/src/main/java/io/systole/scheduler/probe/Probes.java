@@ -44,7 +44,7 @@ public final class Probes {
     private final FencingRequests fencingRequests;
     private final Situation situation;
     private final Assignment assignment;
-    private final Discovery discovery;
+    private final ProbeScope discovery;
     private final Set<Clone> probedClones = new LinkedHashSet<>();
     private final Map<Clone, List<Node>> excludedNodes = new LinkedHashMap<>();
 
@@ -53,7 +53,7 @@ public final class Probes {
         this.fencingRequests = planning.fencingRequests();
         this.situation = planning.situation();
         this.assignment = planning.assignment();
-        this.discovery = new Discovery(situation, assignment);
+        this.discovery = new ProbeScope(situation, assignment);
     }
 
     public static void plan(Planning planning) {
@@ -88,7 +88,7 @@ public final class Probes {
                 if (state instanceof MigrationState.Stray) return;
                 for (Node node : arrivals.withoutHistory(primitive))
                     if (discovery.isBlindSpot(primitive, node)) probe(primitive, node);
-                for (Node node : arrivals.possible(primitive))
+                for (Node node : arrivals.nodesToProbe(primitive))
                     probeAfter(arrivals.hostsWithoutHistory(primitive), primitive, node);
             });
         }
@@ -134,7 +134,7 @@ public final class Probes {
         // The stop of a recovery would replace the sign of the lost history.
         draft.order(side(probe), side(resource, Task.STOP), OrderFlag.PLAIN);
         for (Node host : hostsWithoutHistory)
-            for (Action first : draft.exactly(resource, Task.MONITOR, host))
+            for (Action first : draft.actionsOn(resource, Task.MONITOR, host))
                 draft.order(side(first), side(probe), OrderFlag.PLAIN);
     }
 

@@ -8,7 +8,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
-import io.systole.scheduler.migrationhistory.Transfer;
+import io.systole.scheduler.migrationhistory.TransferMode;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
@@ -34,7 +34,7 @@ final class UnseenArrivals {
     }
 
     /// Returns the nodes to probe before the resource is started.
-    List<Node> possible(Primitive resource) {
+    List<Node> nodesToProbe(Primitive resource) {
         boolean isConcerned =
                 (seemsStopped(resource) || seemsFailed(resource))
                         && assignment.node(resource).isPresent();
@@ -42,7 +42,7 @@ final class UnseenArrivals {
         List<OperationHistory> known = situation.histories(resource);
         long newestProbe =
                 seemsFailed(resource) || hostsWithoutHistory(resource).isEmpty()
-                        ? newestSign(resource, known)
+                        ? latestResultTime(resource, known)
                         : Long.MAX_VALUE;
         return known.stream()
                 .filter(history ->
@@ -104,10 +104,10 @@ final class UnseenArrivals {
 
     /// Returns the time of the latest result from a host that the VM may have left unnoticed. Probes that were repeated for
     /// this reason don't count, or the hosts would be probed in turn forever.
-    private long newestSign(Primitive resource, List<OperationHistory> known) {
+    private long latestResultTime(Primitive resource, List<OperationHistory> known) {
         var active = situation.of(resource).active();
         boolean outlivesAgent =
-                Transfer.of(situation.parameters(resource, Optional.empty())).outlivesAgent();
+                TransferMode.of(situation.parameters(resource, Optional.empty())).outlivesAgent();
         return known.stream()
                 .filter(it -> outlivesAgent || hasOnlyMonitored(it))
                 .filter(it -> active.isEmpty() || active.contains(it.node()))

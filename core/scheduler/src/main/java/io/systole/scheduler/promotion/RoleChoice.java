@@ -124,7 +124,7 @@ public final class RoleChoice {
 
     private void addLocationScore(Resource instance, Location location, Node node) {
         if (location.role() != Role.PROMOTED) return;
-        for (Location.Wish nodeScore : location.wishes()) {
+        for (Location.NodeScore nodeScore : location.wishes()) {
             if (nodeScore.node() != node) continue;
             setPriority(instance, priority(instance).plus(nodeScore.score()));
             return;
@@ -176,8 +176,8 @@ public final class RoleChoice {
                 scores.add(location.get(), priority, Cause.PROMOTION, instance.id());
         }
         for (Colocation colocation : partners.withThis(clone)) {
-            if (colocation.primaryRole() != Role.PROMOTED || !helpers.influence().moves(colocation))
-                continue;
+            if (colocation.primaryRole() != Role.PROMOTED
+                    || !helpers.influence().affectsPrimary(colocation)) continue;
             builder.changeScores(
                     clone,
                     helpers.preferences()
@@ -253,7 +253,7 @@ public final class RoleChoice {
             if (priority.isNegative() || !mayBeMore || !isPromotable(instance) || frozen) {
                 leaveUnpromoted(instance);
             } else {
-                location.ifPresent(node -> builder.scores(clone).count(node));
+                location.ifPresent(node -> builder.scores(clone).incrementCounter(node));
                 promoted++;
                 promote(instance);
             }

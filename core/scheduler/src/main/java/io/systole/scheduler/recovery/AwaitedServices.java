@@ -49,14 +49,14 @@ public final class AwaitedServices {
         var followers = followers(plan);
         for (Resource vm : booting) {
             ServiceWait wait = situation.of(vm).health().serviceWait().orElseThrow();
-            for (PlannedAction action : paths.from(waitingFor(vm, followers))) {
+            for (PlannedAction action : paths.withSuccessors(waitingFor(vm, followers))) {
                 waiting.add(action);
                 if (Recoveries.bringsUp(action) || action.is(Task.MIGRATE_TO))
                     waits.putIfAbsent(action.primitive().orElseThrow().baseId(), wait);
             }
         }
         for (PlannedAction start : starts)
-            for (PlannedAction action : paths.from(List.of(start)))
+            for (PlannedAction action : paths.withSuccessors(List.of(start)))
                 if (!action.isOfSameResourceAs(start)) waiting.add(action);
     }
 

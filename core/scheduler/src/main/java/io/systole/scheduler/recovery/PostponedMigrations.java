@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// migration has ended.
 public final class PostponedMigrations {
     /// For how long after the last migration a drain or a request waits for work that may never end.
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(2);
 
     private final ImpactAnalysis analysis;
     private final Situation situation;
@@ -134,7 +134,7 @@ public final class PostponedMigrations {
     }
 
     private boolean wasMigratingLately() {
-        long since = situation.now().minus(PATIENCE).getEpochSecond();
+        long since = situation.now().minus(MAX_WAIT).getEpochSecond();
         return situation.histories().stream()
                 .flatMap(it -> it.entries().stream())
                 .anyMatch(it -> it.task().isMigration() && it.end() > since);

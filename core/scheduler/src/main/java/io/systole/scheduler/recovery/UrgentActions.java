@@ -43,7 +43,8 @@ public final class UrgentActions {
                         action, new UrgentWork.Fencing(action.node().orElseThrow().name().value()));
         addRecoveries(possible);
         for (PlannedAction action : possible.chosen())
-            if (action.is(Task.MONITOR)) question(action).ifPresent(it -> works.put(action, it));
+            if (action.is(Task.MONITOR))
+                urgentMonitor(action).ifPresent(it -> works.put(action, it));
             else if (action.is(Task.SHUTDOWN))
                 works.put(
                         action,
@@ -52,7 +53,7 @@ public final class UrgentActions {
 
     /// Adds the recoveries, including those that are left out only until a half-done migration has ended.
     private void addRecoveries(ActionPlan possible) {
-        Set<PlannedAction> recoveries = Recoveries.in(paths, situation);
+        Set<PlannedAction> recoveries = Recoveries.find(paths, situation);
         for (PlannedAction action : paths.chosen(Recoveries::bringsUp))
             if (situation.of(action.primitive().orElseThrow()).failed() && recoveries.add(action))
                 ofSpareInstances.add(action);
@@ -74,7 +75,7 @@ public final class UrgentActions {
         }
     }
 
-    private Optional<UrgentWork> question(PlannedAction monitor) {
+    private Optional<UrgentWork> urgentMonitor(PlannedAction monitor) {
         Primitive resource = monitor.primitive().orElse(null);
         if (resource == null || resource.isFenceDevice()) return Optional.empty();
         String code = monitor.meta().get(MonitorRetry.META);
@@ -108,12 +109,12 @@ public final class UrgentActions {
 
     /// The actions that wait for a migration.
     public Set<PlannedAction> afterMigrations() {
-        return paths.from(paths.chosen(it -> it.is(Task.MIGRATE_TO)));
+        return paths.withSuccessors(paths.chosen(it -> it.is(Task.MIGRATE_TO)));
     }
 
     /// The urgent actions, those of failed resources, and all that they wait for.
     Set<PlannedAction> withInputs() {
-        return paths.upTo(
+        return paths.withPredecessors(
                 paths.chosen(it ->
                         works.containsKey(it)
                                 || it.primitive()
@@ -124,7 +125,7 @@ public final class UrgentActions {
     /// Returns the actions that may be due in each transition, and those that wait for them. The CIB doesn't show whether a
     /// fencing keeps failing.
     Set<PlannedAction> possiblyEndless() {
-        return paths.from(
+        return paths.withSuccessors(
                 paths.chosen(it ->
                         it.isFencing()
                                 || (works.containsKey(it)

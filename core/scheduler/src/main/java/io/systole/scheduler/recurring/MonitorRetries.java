@@ -24,7 +24,7 @@ public final class MonitorRetries {
     private MonitorRetries() {}
 
     public static void plan(Planning planning) {
-        for (UnconfirmedFailure failure : planning.situation().alarms())
+        for (UnconfirmedFailure failure : planning.situation().unconfirmedFailures())
             if (failure.needsSteps()
                     && !planning.assignment().of(failure.node()).contact().needsReset())
                 plan(planning, failure);
@@ -42,7 +42,7 @@ public final class MonitorRetries {
         Optional<Action> clearing = clearing(planning, failure);
         for (UnconfirmedFailure.Monitor wanted : failure.monitors()) {
             Action monitor =
-                    draft.another(
+                    draft.addUnindexed(
                             failure.resource(), Task.MONITOR, wanted.interval(), failure.node());
             monitor.setMeta(MonitorRetry.META, Integer.toString(wanted.note().code()));
             monitor.setMeta("op_target_rc", Integer.toString(wanted.expectedExitCode()));

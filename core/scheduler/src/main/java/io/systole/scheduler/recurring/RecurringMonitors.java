@@ -70,7 +70,7 @@ public final class RecurringMonitors {
     /// stopped.
     private boolean awaitsChangeCheck(Primitive resource) {
         var activity = situation.of(resource);
-        return (drift.needsCheck(resource) || activity.change().doubt().isPresent())
+        return (drift.needsChangeMonitor(resource) || activity.change().doubt().isPresent())
                 && activity.active().equals(assignment.node(resource).stream().toList());
     }
 
@@ -153,7 +153,7 @@ public final class RecurringMonitors {
     }
 
     private Optional<Action> known(Primitive resource, OperationDefinition operation, Node node) {
-        var known = draft.exactly(resource, operation.task(), operation.interval(), node);
+        var known = draft.actionsOn(resource, operation.task(), operation.interval(), node);
         return known.isEmpty() ? Optional.empty() : Optional.of(known.getFirst());
     }
 
@@ -215,11 +215,11 @@ public final class RecurringMonitors {
         monitor.setMeta("op_target_rc", Integer.toString(ExitCode.NOT_RUNNING));
         boolean managed = assignment.isManaged(resource);
         if (managed) {
-            for (Action probe : draft.exactly(resource, Task.MONITOR, node)) {
+            for (Action probe : draft.actionsOn(resource, Task.MONITOR, node)) {
                 draft.order(side(probe), side(monitor), OrderFlag.GATE);
             }
         }
-        for (Action stop : draft.exactly(resource, Task.STOP, node)) {
+        for (Action stop : draft.actionsOn(resource, Task.STOP, node)) {
             if (stop.isRequired() && monitor.isRequired() && !managed) monitor.makeOptional();
             if (!stop.isRunnable()) monitor.setRunnable(false);
             if (managed)

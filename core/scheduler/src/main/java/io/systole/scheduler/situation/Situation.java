@@ -28,7 +28,7 @@ public interface Situation {
     boolean quorate();
 
     /// Returns the DC, if the CIB names one.
-    Optional<Node> coordinator();
+    Optional<Node> dc();
 
     /// Returns the state of the node.
     NodeCondition of(Node node);
@@ -70,10 +70,10 @@ public interface Situation {
     boolean canFence(Node node);
 
     /// Returns the recovery needs, in the order of reading.
-    List<RecoveryNeed> findings();
+    List<RecoveryNeed> recoveryNeeds();
 
     /// Returns the failed monitors of running resources that don't count as failures, or not yet.
-    List<UnconfirmedFailure> alarms();
+    List<UnconfirmedFailure> unconfirmedFailures();
 
     /// Returns the score changes that result from the histories, in the order of reading.
     List<ScoreChange> scoreChanges();
@@ -91,7 +91,7 @@ public interface Situation {
     List<FailedOperation> failedOperations();
 
     /// Returns the recorded failures that can be evaluated only after containers have been placed.
-    List<DeferredFailure> deferredChecks();
+    List<DeferredFailure> deferredFailures();
 
     OperationDigests digests();
 

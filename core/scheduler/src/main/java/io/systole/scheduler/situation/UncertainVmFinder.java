@@ -14,7 +14,7 @@ import io.systole.scheduler.migrationhistory.InconclusiveChange;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.RunningReport;
 import io.systole.scheduler.migrationhistory.StrayGuest;
-import io.systole.scheduler.migrationhistory.Transfer;
+import io.systole.scheduler.migrationhistory.TransferMode;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import java.util.List;
 import java.util.Locale;
@@ -36,11 +36,12 @@ public final class UncertainVmFinder {
         var activity = situation.of(resource);
         return switch (activity.migration()) {
             case MigrationState.Unseen it -> Optional.of(finder.unseen(it));
-            case MigrationState.Stray _ -> stray(situation, resource).map(StrayGuest::doubt);
+            case MigrationState.Stray _ ->
+                    stray(situation, resource).map(StrayGuest::asUncertainVm);
             case MigrationState.StillCopying it ->
                     Optional.of(finder.stillCopying(it.source(), it.target()));
             case MigrationState.PossiblyCopying it -> Optional.of(finder.possiblyCopying(it));
-            case MigrationState.Uncertain _ -> finder.orphaned();
+            case MigrationState.Uncertain _ -> finder.outlivingAgent();
             default ->
                     activity.change()
                             .doubt()
@@ -117,11 +118,11 @@ public final class UncertainVmFinder {
                         .map(FailedOperation::entry)
                         .filter(it -> it.task().equals(Task.MIGRATE_FROM))
                         .findFirst()
-                        .map(UncertainVmFinder::words);
+                        .map(UncertainVmFinder::failureMessage);
         String repair =
                 "restore what the agent lacks on %s (usually the domain XML)"
                         .formatted(state.target());
-        return doubt(
+        return uncertainVm(
                 state.target(),
                 state.describe(),
                 cause,
@@ -130,14 +131,14 @@ public final class UncertainVmFinder {
                 false);
     }
 
-    private static String words(HistoryEntry entry) {
+    private static String failureMessage(HistoryEntry entry) {
         return entry.attribute("exit-reason")
                 .filter(it -> !it.isBlank())
                 .orElseGet(() -> ExitCode.text(entry.exitCode()).toLowerCase(Locale.ROOT));
     }
 
     /// Keeps reporting a migration that outlives its agent as still copying, while the hosts are probed again.
-    private Optional<UncertainVm> orphaned() {
+    private Optional<UncertainVm> outlivingAgent() {
         var inventory = situation.inventory();
         return situation.failedOperations().stream()
                 .filter(it ->
@@ -145,7 +146,7 @@ public final class UncertainVmFinder {
                                 && it.entry().task().equals(Task.MIGRATE_TO)
                                 && it.entry().status() == ExecutionStatus.TIMED_OUT.code())
                 .filter(it ->
-                        Transfer.of(inventory.parameters(resource, Optional.of(it.node())))
+                        TransferMode.of(inventory.parameters(resource, Optional.of(it.node())))
                                 .outlivesAgent())
                 .flatMap(it ->
                         it
@@ -162,19 +163,19 @@ public final class UncertainVmFinder {
         String remedy =
                 "wait until it ends, or abort it with `virsh domjobabort DOMAIN` on %s"
                         .formatted(source);
-        return doubt(source, fact, Optional.empty(), remedy, remedy, true);
+        return uncertainVm(source, fact, Optional.empty(), remedy, remedy, true);
     }
 
     private UncertainVm possiblyCopying(MigrationState.PossiblyCopying state) {
         String remedy =
                 "wait for its probe on %s, which follows a running migration"
                         .formatted(state.host());
-        return doubt(state.host(), state.describe(), Optional.empty(), remedy, remedy, true);
+        return uncertainVm(state.host(), state.describe(), Optional.empty(), remedy, remedy, true);
     }
 
     private UncertainVm changed(InconclusiveChange doubt, Node node) {
         String repair = "correct the parameters or the file they name";
-        return doubt(
+        return uncertainVm(
                 node,
                 doubt.rejection().isPresent()
                         ? "it is left running, but its agent fails with its changed parameters"
@@ -185,7 +186,7 @@ public final class UncertainVmFinder {
                 false);
     }
 
-    private UncertainVm doubt(
+    private UncertainVm uncertainVm(
             Node node,
             String fact,
             Optional<String> cause,

@@ -70,11 +70,11 @@ final class FailureExpiry {
 
     private boolean isCauseChanged(Primitive resource, Node node, HistoryEntry entry) {
         // The digest of an arrival monitor includes its level, so it never matches.
-        if (!entry.isLastFailure() || isReportedCheck(resource, entry)) return false;
+        if (!entry.isLastFailure() || isAlertOnlyArrivalMonitor(resource, entry)) return false;
         if (!entry.task().equals(Task.START) && !entry.task().equals(Task.MONITOR)) return false;
         if (BundleAddress.dependsOnHost(
                 resource, () -> builder.inventoryBuilder.parameters(resource, Optional.of(node)))) {
-            builder.deferredChecks.add(new DeferredFailure(resource, node, entry));
+            builder.deferredFailures.add(new DeferredFailure(resource, node, entry));
             return false;
         }
         return switch (digests.compare(resource, node, entry, false, Optional.empty())) {
@@ -83,7 +83,7 @@ final class FailureExpiry {
         };
     }
 
-    private static boolean isReportedCheck(Primitive resource, HistoryEntry entry) {
+    private static boolean isAlertOnlyArrivalMonitor(Primitive resource, HistoryEntry entry) {
         return ArrivalMonitor.isResult(entry)
                 && ArrivalMonitor.answerOf(resource) == ArrivalMonitor.Answer.ALERT;
     }
@@ -93,7 +93,7 @@ final class FailureExpiry {
                 resource.options().reconnectInterval().isPresent()
                         && builder.inventoryBuilder.options().fencingEnabled();
         var remote = afterFencing ? resource.remoteNode() : Optional.<Node>empty();
-        builder.findings.add(new RecoveryNeed.FailuresExpired(resource, node, reason, remote));
+        builder.recoveryNeeds.add(new RecoveryNeed.FailuresExpired(resource, node, reason, remote));
     }
 
     /// A probe that determined the state has not failed, however old it is.

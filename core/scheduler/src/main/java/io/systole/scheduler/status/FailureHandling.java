@@ -16,7 +16,7 @@ import java.util.Optional;
 final class FailureHandling {
     private final SituationBuilder builder;
     private final RecoveryRequests requests;
-    private final HistoryIdentity identity;
+    private final HistoryResolver identity;
     private final ActivityRecorder recorder;
     private final Evacuations evacuations;
     private final DisconnectedGuests guests;
@@ -25,7 +25,7 @@ final class FailureHandling {
     FailureHandling(
             SituationBuilder builder,
             RecoveryRequests requests,
-            HistoryIdentity identity,
+            HistoryResolver identity,
             DisconnectedGuests guests,
             Deque<Primitive> containersToStop) {
         this.builder = builder;
@@ -65,7 +65,7 @@ final class FailureHandling {
         } else if (activity.historyId.filter(id -> id.contains(":")).isPresent()) {
             identity.forget(resource);
         } else {
-            builder.findings.add(new RecoveryNeed.StopsNotNeeded(resource, node.node));
+            builder.recoveryNeeds.add(new RecoveryNeed.StopsNotNeeded(resource, node.node));
         }
         boolean leftForTarget =
                 activity.halfDone.filter(it -> it.source() == node.node).isPresent();

@@ -56,7 +56,7 @@ final class FencingDemands {
     }
 
     private void record(NodeConditionBuilder node, FencingDemand demand) {
-        builder.findings.add(
+        builder.recoveryNeeds.add(
                 new RecoveryNeed.FencingWanted(
                         node.node, demand.reason(), demand.considerPriorityDelay()));
         if (node.fencing.isEmpty()) node.fencing = Optional.of(demand);

@@ -31,11 +31,11 @@ final class HistoryReader {
     private final List<Miss> misses = new ArrayList<>();
     private final HistoryContext context;
     private final SituationBuilder builder;
-    private final HistoryIdentity identity;
+    private final HistoryResolver identity;
     private final FailureHandling failureHandling;
 
     HistoryReader(
-            HistoryContext context, HistoryIdentity identity, FailureHandling failureHandling) {
+            HistoryContext context, HistoryResolver identity, FailureHandling failureHandling) {
         this.context = context;
         this.builder = context.builder();
         this.identity = identity;
@@ -134,16 +134,17 @@ final class HistoryReader {
     /// @return the entries without the unconfirmed failure, and without monitors whose failed first run has left them pending
     private List<HistoryEntry> setAside(
             UnconfirmedFailure unconfirmed, NodeConditionBuilder node, List<HistoryEntry> entries) {
-        builder.alarms.add(unconfirmed);
+        builder.unconfirmedFailures.add(unconfirmed);
         context.counts().discount(unconfirmed);
         if (unconfirmed.isOpen())
-            builder.list(unconfirmed.resource(), node, unconfirmed.failures().getLast(), false);
+            builder.recordFailure(
+                    unconfirmed.resource(), node, unconfirmed.failures().getLast(), false);
         var counted = new ArrayList<>(entries);
         counted.removeAll(unconfirmed.failures());
         if (!unconfirmed.needsSteps()) return counted;
         for (UnconfirmedFailure.Monitor monitor : unconfirmed.monitors()) {
             counted.removeIf(it -> it.interval().equals(monitor.interval()) && it.isPending());
-            builder.findings.add(
+            builder.recoveryNeeds.add(
                     new RecoveryNeed.RecurringActive(
                             unconfirmed.resource(), node.node, Task.MONITOR, monitor.interval()));
         }
@@ -162,17 +163,17 @@ final class HistoryReader {
             var activity = builder.of(miss.resource());
             activity.role = activity.activeRole();
             activity.failToStop();
-            builder.list(miss.resource(), miss.node(), miss.probe(), false);
+            builder.recordFailure(miss.resource(), miss.node(), miss.probe(), false);
             new ActivityRecorder(builder).add(miss.resource(), miss.node(), true);
         }
     }
 
     /// A node that must be fenced can't repeat a monitor, so its unconfirmed failures count. Call this when all else is known.
-    void confirmAlarmsOfUncleanNodes() {
-        for (UnconfirmedFailure unconfirmed : builder.alarms)
+    void confirmFailuresOnUncleanNodes() {
+        for (UnconfirmedFailure unconfirmed : builder.unconfirmedFailures)
             if (unconfirmed.isOpen() && builder.of(unconfirmed.node()).unclean)
                 builder.of(unconfirmed.resource()).failToStop();
-        builder.alarms.removeIf(it -> builder.of(it.node()).unclean);
+        builder.unconfirmedFailures.removeIf(it -> builder.of(it.node()).unclean);
     }
 
     private void readLock(
@@ -181,7 +182,7 @@ final class HistoryReader {
         if (since == 0) return;
         long limit = builder.inventoryBuilder.options().shutdownLockLimit().roundedSeconds();
         if (limit > 0 && builder.inventoryBuilder.now().getEpochSecond() > since + limit) {
-            builder.findings.add(new RecoveryNeed.HistoryObsolete(resource, node));
+            builder.recoveryNeeds.add(new RecoveryNeed.HistoryObsolete(resource, node));
         } else {
             activity.lock = Optional.of(new Lock(node, since));
         }
@@ -205,7 +206,7 @@ final class HistoryReader {
                     || isCancelledByMigration(entry, history)
                     || isFromFormerStay(entry, history)) continue;
             if (entry.isPending() && !hasFailedAtOnce(history)) continue;
-            builder.findings.add(
+            builder.recoveryNeeds.add(
                     new RecoveryNeed.RecurringActive(
                             history.resource(), history.node(), entry.task(), entry.interval()));
         }

@@ -67,7 +67,7 @@ final class HistoryReplay {
             return;
         }
         if (ChangeMonitor.isResult(entry)) {
-            noteChangeCheck(entry);
+            noteChangeMonitor(entry);
             return;
         }
         if (isUnanswered(entry)) {
@@ -87,7 +87,7 @@ final class HistoryReplay {
         if (expired && isForgotten(entry, result, masked)) return;
         if (masked) {
             update(entry, entry.expectedExitCode(), true);
-            builder.list(resource, node, entry, true);
+            builder.recordFailure(resource, node, entry, true);
             builder.banOwner(resource, node.node, "not installed there");
             return;
         }
@@ -96,7 +96,7 @@ final class HistoryReplay {
 
     /// A [ChangeMonitor] has replaced the start of a healthy resource in the history. Its result concerns only the new
     /// parameters.
-    private void noteChangeCheck(HistoryEntry entry) {
+    private void noteChangeMonitor(HistoryEntry entry) {
         activity.role =
                 entry.expectedExitCode() == ExitCode.PROMOTED
                         ? Role.PROMOTED
@@ -121,7 +121,7 @@ final class HistoryReplay {
         boolean left = entry.task().equals(Task.MIGRATE_TO) && entry.exitCode() == ExitCode.OK;
         if (left || entry.task().equals(Task.MIGRATE_FROM)) forgetFailure();
         boolean failed = !entry.isPending() && entry.exitCode() != ExitCode.OK;
-        if (failed) builder.list(resource, node, entry, false);
+        if (failed) builder.recordFailure(resource, node, entry, false);
     }
 
     /// Whether an [ArrivalMonitor] found the resource running but failed, and failures are only reported.
@@ -147,7 +147,8 @@ final class HistoryReplay {
     /// Records what the result shows regardless of the operation's purpose.
     private void note(HistoryEntry entry, OperationResult result, boolean expired) {
         boolean leaving = node.shuttingDown && !node.online;
-        if (result.degraded() && !expired && !leaving) builder.list(resource, node, entry, false);
+        if (result.degraded() && !expired && !leaving)
+            builder.recordFailure(resource, node, entry, false);
         switch (result.observed()) {
             case NOTHING -> {}
             case PROMOTED -> activity.role = Role.PROMOTED;
@@ -234,8 +235,8 @@ final class HistoryReplay {
         if (ignored) {
             update(entry, entry.expectedExitCode(), false);
             activity.failureIgnored = true;
-            builder.list(resource, node, entry, false);
-            if (onFail == OnFail.RESTART_CONTAINER && !strategy.isSeverer(OnFail.RESTART))
+            builder.recordFailure(resource, node, entry, false);
+            if (onFail == OnFail.RESTART_CONTAINER && !strategy.isMoreSevereThan(OnFail.RESTART))
                 strategy = onFail;
             return;
         }
@@ -352,8 +353,8 @@ final class HistoryReplay {
         lastFailure = entry;
         boolean notInstalled = result.exitCode() == ExitCode.NOT_INSTALLED;
         if (!notInstalled || builder.inventoryBuilder.options().symmetric())
-            builder.list(resource, node, entry, false);
-        strategy = strategy.orSeverer(onFail);
+            builder.recordFailure(resource, node, entry, false);
+        strategy = strategy.orMoreSevere(onFail);
         switch (entry.task()) {
             case Task.STOP -> builder.ban(resource, node.node, "failed stop");
             case Task.MIGRATE_TO -> migrations().readFailedDeparture(entry);

@@ -9,7 +9,7 @@ import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.MigrationEndpoints;
+import io.systole.scheduler.migrationhistory.MigrationEndpointFinder;
 import io.systole.scheduler.migrationhistory.RunningReport;
 import io.systole.scheduler.situation.DeferredFailure;
 import io.systole.scheduler.situation.FailedOperation;
@@ -37,7 +37,7 @@ public final class InterpretedStatus implements Situation {
     private final SituationBuilder builder;
     private final FailureCounts counts;
     private final OperationDigests digests;
-    private final HistoryIdentity identity;
+    private final HistoryResolver identity;
     private final List<NodeCondition> conditions;
     private final List<ResourceActivity> activities;
     private final List<OperationHistory> histories;
@@ -50,7 +50,7 @@ public final class InterpretedStatus implements Situation {
             SituationBuilder builder,
             FailureCounts counts,
             OperationDigests digests,
-            HistoryIdentity identity) {
+            HistoryResolver identity) {
         this.builder = builder;
         this.inventoryBuilder = builder.inventoryBuilder;
         this.counts = counts;
@@ -82,9 +82,9 @@ public final class InterpretedStatus implements Situation {
         var counts = new FailureCounts(builder, status);
         var digests = new OperationDigests(inventoryBuilder);
         var identity =
-                new HistoryIdentity(
-                        builder, new MigrationEndpoints(inventoryBuilder.policy(), status));
-        new StatusReading(builder, status, counts, digests, identity).read();
+                new HistoryResolver(
+                        builder, new MigrationEndpointFinder(inventoryBuilder.policy(), status));
+        new StatusInterpreter(builder, status, counts, digests, identity).read();
         return new InterpretedStatus(builder, counts, digests, identity);
     }
 
@@ -106,8 +106,8 @@ public final class InterpretedStatus implements Situation {
     }
 
     @Override
-    public Optional<Node> coordinator() {
-        return inventoryBuilder.coordinator();
+    public Optional<Node> dc() {
+        return inventoryBuilder.dc();
     }
 
     @Override
@@ -166,8 +166,8 @@ public final class InterpretedStatus implements Situation {
     }
 
     @Override
-    public List<UnconfirmedFailure> alarms() {
-        return builder.alarms.stream()
+    public List<UnconfirmedFailure> unconfirmedFailures() {
+        return builder.unconfirmedFailures.stream()
                 .filter(it ->
                         !of(it.resource()).failed()
                                 && of(it.resource()).active().contains(it.node()))
@@ -175,8 +175,8 @@ public final class InterpretedStatus implements Situation {
     }
 
     @Override
-    public List<RecoveryNeed> findings() {
-        return Collections.unmodifiableList(builder.findings);
+    public List<RecoveryNeed> recoveryNeeds() {
+        return Collections.unmodifiableList(builder.recoveryNeeds);
     }
 
     @Override
@@ -219,8 +219,8 @@ public final class InterpretedStatus implements Situation {
     }
 
     @Override
-    public List<DeferredFailure> deferredChecks() {
-        return Collections.unmodifiableList(builder.deferredChecks);
+    public List<DeferredFailure> deferredFailures() {
+        return Collections.unmodifiableList(builder.deferredFailures);
     }
 
     @Override

@@ -68,15 +68,15 @@ record Membership(
         return Math.max(LenientParser.integer(text).orElse(0), 0);
     }
 
-    Assessment judge(ClusterOptions options) {
-        return options.fencingEnabled() ? judgeWithFencing(options) : judgeWithoutFencing();
+    Assessment assess(ClusterOptions options) {
+        return options.fencingEnabled() ? assessWithFencing(options) : assessWithoutFencing();
     }
 
     private boolean isExpectedUp() {
         return !shuttingDown && expected.equalsIgnoreCase("member");
     }
 
-    private Assessment judgeWithoutFencing() {
+    private Assessment assessWithoutFencing() {
         if (member <= 0) return clean(false);
         if (online > 0) return clean(join.equalsIgnoreCase("member"));
         if (!isExpectedUp()) return clean(false);
@@ -88,7 +88,7 @@ record Membership(
     }
 
     /// The first condition that holds decides.
-    private Assessment judgeWithFencing(ClusterOptions options) {
+    private Assessment assessWithFencing(ClusterOptions options) {
         if (shuttingDown) return clean(online > 0);
         if (member < 0) {
             return new Assessment(
@@ -102,7 +102,7 @@ record Membership(
             boolean gone = member <= 0 && online <= 0 && join.equals("down");
             return gone ? clean(false) : fence(FencingReason.OfNode.REQUESTED);
         }
-        if (expected.isEmpty() || expected.equals("down")) return judgeUnexpected(options);
+        if (expected.isEmpty() || expected.equals("down")) return assessUnexpected(options);
         if (member <= 0) {
             return new Assessment(
                     false,
@@ -119,7 +119,7 @@ record Membership(
     }
 
     /// Assesses a node that isn't expected to be a member: it is joining, or gone for good.
-    private Assessment judgeUnexpected(ClusterOptions options) {
+    private Assessment assessUnexpected(ClusterOptions options) {
         long timeout = options.nodePendingTimeout().roundedSeconds();
         var recheckAt = OptionalLong.empty();
         if (timeout > 0 && member > 0 && online <= 0) {

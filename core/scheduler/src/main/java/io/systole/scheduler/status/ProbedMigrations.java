@@ -18,7 +18,7 @@ import io.systole.scheduler.migrationhistory.FailedProbe;
 import io.systole.scheduler.migrationhistory.MigratedResource;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import io.systole.scheduler.migrationhistory.MigrationConclusion;
-import io.systole.scheduler.migrationhistory.MigrationEndpoints;
+import io.systole.scheduler.migrationhistory.MigrationEndpointFinder;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.NodeReachability;
 import io.systole.scheduler.migrationhistory.UncertainMigrations;
@@ -42,7 +42,7 @@ final class ProbedMigrations {
     private final OperationHistories status;
     private final UncertainMigrations uncertainMigrations;
     private final Map<Primitive, Boolean> applies = new HashMap<>();
-    private final MigrationEndpoints endpoints;
+    private final MigrationEndpointFinder endpoints;
     private final Map<Primitive, List<Node>> failedProbes = new HashMap<>();
 
     ProbedMigrations(SituationBuilder builder, OperationHistories status) {
@@ -52,7 +52,7 @@ final class ProbedMigrations {
         this.status = status;
         this.uncertainMigrations =
                 new UncertainMigrations(status, builder.inventoryBuilder, this::reachability);
-        this.endpoints = new MigrationEndpoints(policy, status);
+        this.endpoints = new MigrationEndpointFinder(policy, status);
     }
 
     /// A host that is emptied before it is fenced is alive. It can be probed, and its outgoing migrations continue.

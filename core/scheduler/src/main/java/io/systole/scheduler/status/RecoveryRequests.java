@@ -21,7 +21,7 @@ final class RecoveryRequests {
 
     /// If the node can no longer run the stop, it must be fenced.
     void stop(Primitive resource, NodeConditionBuilder node) {
-        builder.findings.add(new RecoveryNeed.StopWanted(resource, node.node));
+        builder.recoveryNeeds.add(new RecoveryNeed.StopWanted(resource, node.node));
         boolean unreachable = !node.online && (!node.node.isGuest() || node.needsReset);
         if (unreachable && builder.of(resource).managed && !node.unclean) {
             fencing.request(node.node, FencingReason.OfNode.STOP_IMPOSSIBLE);
@@ -29,6 +29,6 @@ final class RecoveryRequests {
     }
 
     void demote(Primitive resource, Node node) {
-        builder.findings.add(new RecoveryNeed.DemoteWanted(resource, node));
+        builder.recoveryNeeds.add(new RecoveryNeed.DemoteWanted(resource, node));
     }
 }

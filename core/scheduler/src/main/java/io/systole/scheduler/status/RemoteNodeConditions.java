@@ -57,10 +57,11 @@ final class RemoteNodeConditions {
         builder.inventoryBuilder.addTransient(
                 node.node, state.transientAttributes(), state.transientUtilization());
         if (Membership.isShutdown(node.node.attribute("shutdown"))) node.shuttingDown = true;
-        if (StatusReading.isTrue(node.node, "standby")) node.standby = true;
+        if (StatusInterpreter.isTrue(node.node, "standby")) node.standby = true;
         boolean unmanaged =
                 node.node.connection().filter(it -> !builder.of(it).managed).isPresent();
-        if (StatusReading.isTrue(node.node, "maintenance") || unmanaged) node.maintenance = true;
+        if (StatusInterpreter.isTrue(node.node, "maintenance") || unmanaged)
+            node.maintenance = true;
 
         boolean noDiscovery =
                 node.node

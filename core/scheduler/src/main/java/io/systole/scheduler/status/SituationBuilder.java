@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 final class SituationBuilder {
     final InventoryBuilder inventoryBuilder;
     final HostFacts facts = new HostFacts(this);
-    final List<RecoveryNeed> findings = new ArrayList<>();
-    final List<UnconfirmedFailure> alarms = new ArrayList<>();
+    final List<RecoveryNeed> recoveryNeeds = new ArrayList<>();
+    final List<UnconfirmedFailure> unconfirmedFailures = new ArrayList<>();
     final List<ScoreChange> scoreChanges = new ArrayList<>();
     final List<FailedOperation> failedOperations = new ArrayList<>();
-    final List<DeferredFailure> deferredChecks = new ArrayList<>();
+    final List<DeferredFailure> deferredFailures = new ArrayList<>();
     private final Set<FailureName> listedFailures = new HashSet<>();
     private final List<@Nullable NodeConditionBuilder> nodes = new ArrayList<>();
     private final List<@Nullable ActivityBuilder> resources = new ArrayList<>();
@@ -74,7 +74,8 @@ final class SituationBuilder {
     }
 
     /// Lists a failure once per operation and node. Failures on offline nodes are ignored.
-    void list(Primitive resource, NodeConditionBuilder node, HistoryEntry entry, boolean masked) {
+    void recordFailure(
+            Primitive resource, NodeConditionBuilder node, HistoryEntry entry, boolean masked) {
         if (!node.online || !listedFailures.add(new FailureName(entry.key(), node.node))) return;
         failedOperations.add(new FailedOperation(resource, node.node, entry, masked));
     }

@@ -95,7 +95,7 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
         var recorder = new ActivityRecorder(builder);
         for (Node other : List.copyOf(activity.active))
             if (other != host) recorder.remove(vm, builder.of(other));
-        builder.findings.removeIf(
+        builder.recoveryNeeds.removeIf(
                 it -> it instanceof RecoveryNeed.StopWanted stop && stop.resource() == vm);
         activity.halfDone = Optional.empty();
         activity.failed = false;

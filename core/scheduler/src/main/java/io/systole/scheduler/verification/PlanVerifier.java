@@ -28,7 +28,7 @@ public final class PlanVerifier {
     /// The stops and demotions of failed resources.
     private final List<Step> recoveries;
 
-    private final List<PlanViolation> breaches = new ArrayList<>();
+    private final List<PlanViolation> violations = new ArrayList<>();
 
     private PlanVerifier(Situation situation, Constraints constraints, TransitionGraph graph) {
         this.situation = situation;
@@ -42,7 +42,7 @@ public final class PlanVerifier {
                         .toList();
     }
 
-    public static List<PlanViolation> breaches(
+    public static List<PlanViolation> violations(
             Situation situation, Constraints constraints, TransitionGraph graph) {
         if (!graph.hasWork()) return List.of();
         var verifier = new PlanVerifier(situation, constraints, graph);
@@ -53,27 +53,27 @@ public final class PlanVerifier {
                         need.anyOf().stream()
                                 .flatMap(id -> verifier.copies.of(id).stream())
                                 .toList();
-                verifier.keeps(copy, need, used);
-                verifier.startsWhenReady(copy, need, used);
-                verifier.arrivesWhenReady(copy, need, used);
+                verifier.verifyDependencyKept(copy, need, used);
+                verifier.verifyStartIsReady(copy, need, used);
+                verifier.verifyArrivalIsReady(copy, need, used);
             }
-            verifier.isAlone(copy);
-            verifier.isCurrent(copy);
+            verifier.verifyNotActiveTwice(copy);
+            verifier.verifyDefinitionIsCurrent(copy);
         }
-        return List.copyOf(verifier.breaches);
+        return List.copyOf(verifier.violations);
     }
 
     /// Reports the steps that stop or demote a copy while `user` still needs it.
-    private void keeps(Copy user, Requirement need, List<Copy> used) {
-        if (!user.isUp(need.whenPromoted()) || !mayGoOn(user)) return;
+    private void verifyDependencyKept(Copy user, Requirement need, List<Copy> used) {
+        if (!user.isUp(need.whenPromoted()) || !mayKeepRunning(user)) return;
         for (Copy copy : used) {
             if (!copy.isUp(need.promoted())
                     || hasNeverServed(copy, need.promoted() ? Task.PROMOTE : Task.START)) continue;
             copy.down(need.promoted())
-                    .filter(step -> isMissed(copy, step, user, need, used))
+                    .filter(step -> isStillNeeded(copy, step, user, need, used))
                     .filter(_ -> !mustStop(copy))
                     .ifPresent(step ->
-                            breaches.add(
+                            violations.add(
                                     new PlanViolation.TakenAway(
                                             step,
                                             user.resource.baseId(),
@@ -105,7 +105,7 @@ public final class PlanVerifier {
         return lacksQuorum || constraints.lacksTicket(copy.resource);
     }
 
-    private boolean mayGoOn(Copy user) {
+    private boolean mayKeepRunning(Copy user) {
         var node = situation.of(user.node);
 
         return node.isClean() || (node.online() && user.departure().isPresent());
@@ -123,7 +123,8 @@ public final class PlanVerifier {
 
     /// Whether the step `down` takes away a copy that the user still needs. A recovery or a shutdown can't wait forever, so it
     /// has to wait only for users on its node that the cluster may stop.
-    private boolean isMissed(Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
+    private boolean isStillNeeded(
+            Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
         Optional<Step> end = user.down(need.whenPromoted());
         if (order.precedes(end, down)) return false;
         boolean isBeneath = copy.node == user.node && !order.precedes(user.departure(), down);
@@ -175,7 +176,7 @@ public final class PlanVerifier {
                 || copy.up(need.promoted()).filter(up -> order.precedes(down, up)).isPresent();
     }
 
-    private void startsWhenReady(Copy user, Requirement need, List<Copy> used) {
+    private void verifyStartIsReady(Copy user, Requirement need, List<Copy> used) {
         var start = user.up(need.whenPromoted());
         // A start that is under way is only repeated.
         boolean isUp = user.isUp(need.whenPromoted()) && user.down(need.whenPromoted()).isEmpty();
@@ -185,7 +186,7 @@ public final class PlanVerifier {
     }
 
     /// Partners that migrate to the same node stay up on the way, and may arrive in any order.
-    private void arrivesWhenReady(Copy user, Requirement need, List<Copy> used) {
+    private void verifyArrivalIsReady(Copy user, Requirement need, List<Copy> used) {
         if (user.arrival().isEmpty() || need.whenPromoted()) return;
         Step step = user.arrival().get();
         var there = beside(user, used);
@@ -207,7 +208,7 @@ public final class PlanVerifier {
     }
 
     private void notReady(Step step, Copy user, Requirement need) {
-        breaches.add(
+        violations.add(
                 new PlanViolation.NotReady(
                         step,
                         String.join(" or ", need.anyOf()),
@@ -237,15 +238,15 @@ public final class PlanVerifier {
     }
 
     /// Reports a start from an outdated definition.
-    private void isCurrent(Copy copy) {
+    private void verifyDefinitionIsCurrent(Copy copy) {
         boolean isUnderWay = copy.isUp(false) && copy.down(false).isEmpty();
         if (!isUnderWay && situation.of(copy.resource).unfit().startBans().include(copy.node))
-            copy.up(false).ifPresent(it -> breaches.add(new PlanViolation.Outdated(it)));
+            copy.up(false).ifPresent(it -> violations.add(new PlanViolation.Outdated(it)));
     }
 
     /// Reports a start while the resource may be active elsewhere. Fence devices and connections do no harm if they run twice,
     /// and anonymous instances are meant to run side by side.
-    private void isAlone(Copy copy) {
+    private void verifyNotActiveTwice(Copy copy) {
         var resource = copy.resource;
         var start = copy.up(false);
         if (start.isEmpty()
@@ -256,7 +257,7 @@ public final class PlanVerifier {
             if (other == copy || other.resource != resource) continue;
             boolean comes = other.up(false).isPresent() || other.arrival().isPresent();
             if (comes || (other.isUp(false) && !hasEnded(other, start.get())))
-                breaches.add(new PlanViolation.ActiveTwice(start.get(), other.node.name()));
+                violations.add(new PlanViolation.ActiveTwice(start.get(), other.node.name()));
         }
     }
 

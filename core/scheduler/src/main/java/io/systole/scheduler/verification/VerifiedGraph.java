@@ -26,7 +26,7 @@ public record VerifiedGraph(
         var prevented = new ArrayList<PlanViolation>();
         TransitionGraph graph = planned;
         while (true) {
-            var violations = PlanVerifier.breaches(situation, constraints, graph);
+            var violations = PlanVerifier.violations(situation, constraints, graph);
             if (violations.isEmpty()) return new VerifiedGraph(graph, prevented, violations);
             var removal = new StepRemoval(situation, graph);
             var avoidable =

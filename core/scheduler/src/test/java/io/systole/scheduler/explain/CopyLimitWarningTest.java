@@ -9,9 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CopyLimitWarningTest {
-    private static List<CopyLimitWarning> of(SmallCluster cluster) {
+    private static List<PlanLimitWarning> of(SmallCluster cluster) {
         var placed = cluster.place();
-        return CopyLimitWarning.of(placed.inventory(), placed.assignment());
+        return PlanLimitWarning.of(placed.inventory(), placed.assignment());
     }
 
     private static String name(int number) {
@@ -32,7 +32,7 @@ class CopyLimitWarningTest {
     void aCloneThatAsksForMoreCopiesThanThereAreIsReported() {
         var cluster = new SmallCluster("n1", "n2");
         cluster.resource(cloneOf("many", dummy("one"), "clone-max", "2001"));
-        assertEquals(List.of(new CopyLimitWarning.FewerCopies("many", 2001, 2000)), of(cluster));
+        assertEquals(List.of(new PlanLimitWarning.FewerCopies("many", 2001, 2000)), of(cluster));
     }
 
     @Test
@@ -40,7 +40,7 @@ class CopyLimitWarningTest {
         var cluster = new SmallCluster("n1", "n2");
         cluster.resource(
                 "<bundle id='web'><podman image='httpd' replicas='101'/><network control-port='3121'/></bundle>");
-        assertEquals(List.of(new CopyLimitWarning.FewerCopies("web", 101, 100)), of(cluster));
+        assertEquals(List.of(new PlanLimitWarning.FewerCopies("web", 101, 100)), of(cluster));
     }
 
     @Test
@@ -52,6 +52,6 @@ class CopyLimitWarningTest {
                 if (i != k) cluster.together(name(i), name(k), Integer.toString(100 + i * 16 + k));
         for (int i = 0; i < 16; i++)
             cluster.prefer(name(i), "n" + (1 + i % 2), Integer.toString(i));
-        assertEquals(List.of(new CopyLimitWarning.PreferencesOmitted()), of(cluster));
+        assertEquals(List.of(new PlanLimitWarning.PreferencesOmitted()), of(cluster));
     }
 }

@@ -129,7 +129,7 @@ class InventoryBuilderTest {
     void theNumberOfCloneInstancesIsLimited() {
         var inventory = inventory(cloneOf("c", dummy("a"), "clone-max", "99999999999"));
         assertEquals(
-                CloneDefinition.MOST_COPIES, ((Clone) resource(inventory, "c")).copies().max());
+                CloneDefinition.MAX_INSTANCES, ((Clone) resource(inventory, "c")).copies().max());
     }
 
     @Test
@@ -137,7 +137,7 @@ class InventoryBuilderTest {
         var inventory =
                 inventory("<bundle id='b'><podman image='i' replicas='99999999999'/></bundle>");
         assertEquals(
-                BundleDefinition.MOST_REPLICAS,
+                BundleDefinition.MAX_REPLICAS,
                 ((Bundle) resource(inventory, "b")).replicas().size());
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class RoleStepsTest {
     private static String steps(Role from, Role to) {
-        return RoleSteps.from(from, to).stream()
+        return RoleStep.from(from, to).stream()
                 .map(change -> change.step() + " to " + change.leadsTo())
                 .collect(Collectors.joining(", "));
     }

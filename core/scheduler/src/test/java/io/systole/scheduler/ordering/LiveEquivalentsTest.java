@@ -24,7 +24,7 @@ class LiveEquivalentsTest {
                         ActionOrder.side(placed.resource(first), firstTask),
                         ActionOrder.side(placed.resource(then), thenTask),
                         OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_THEN, OrderFlag.GATE));
-        var expanded = new LiveEquivalents(placed.situation()).expand(List.of(order));
+        var expanded = new MigrationOrderTranslator(placed.situation()).expand(List.of(order));
         return expanded.stream().skip(1).map(LiveEquivalentsTest::describe).toList();
     }
 

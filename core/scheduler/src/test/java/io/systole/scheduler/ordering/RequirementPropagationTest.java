@@ -134,7 +134,7 @@ class RequirementPropagationTest {
         sheet.forbid("a_start_0");
         Action gate = sheet.draft.clusterAction("one-or-more:s", Optional.empty());
         gate.setPseudo(true);
-        gate.needsAtLeast(1);
+        gate.setMinimumRunnable(1);
         Action web = sheet.required("web", Task.START, "n1");
         for (String first : new String[] {"a", "b"}) {
             sheet.draft.relate(sheet.required(first, Task.START, "n1"), gate, OrderFlag.GATE_COUNT);
@@ -142,7 +142,7 @@ class RequirementPropagationTest {
         sheet.draft.relate(gate, web, OrderFlag.GATE);
         settle(sheet);
         assertTrue(web.isRunnable());
-        gate.needsAtLeast(2);
+        gate.setMinimumRunnable(2);
         settle(sheet);
         assertFalse(web.isRunnable());
     }

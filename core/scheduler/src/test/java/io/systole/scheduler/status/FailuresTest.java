@@ -61,7 +61,7 @@ class FailuresTest {
     }
 
     private static List<String> clearings(Situation situation) {
-        return situation.findings().stream()
+        return situation.recoveryNeeds().stream()
                 .filter(RecoveryNeed.FailuresExpired.class::isInstance)
                 .map(finding -> ((RecoveryNeed.FailuresExpired) finding).reason())
                 .distinct()
@@ -74,7 +74,8 @@ class FailuresTest {
         assertTrue(of(situation).failed() && of(situation).stopToRecover());
         assertEquals(Role.STARTED, of(situation).role());
         assertTrue(
-                situation.findings().stream().anyMatch(RecoveryNeed.StopWanted.class::isInstance));
+                situation.recoveryNeeds().stream()
+                        .anyMatch(RecoveryNeed.StopWanted.class::isInstance));
     }
 
     @Test

@@ -45,7 +45,7 @@ public record Audit(
         List<String> down) {
     /// Remedies are tried only for this many findings, the worst ones, because each simulation takes as long as a decision of
     /// the scheduler.
-    public static final int MOST_TRIED = 10;
+    public static final int MAX_ADVISED_FINDINGS = 10;
 
     public Audit {
         trials = List.copyOf(trials);
@@ -85,7 +85,7 @@ public record Audit(
             return new Audit(policy, List.of(), List.of(), List.of(), List.of());
         var ofHosts = new ArrayList<Supplier<List<EventImpact>>>();
         for (NodeName host : events.hosts(policy, true))
-            ofHosts.add(() -> trialsOf(host, events, policy));
+            ofHosts.add(() -> impactsOf(host, events, policy));
         List<EventImpact> trials =
                 workers.all(Stage.HOSTS, ofHosts).stream()
                         .flatMap(List::stream)
@@ -98,25 +98,25 @@ public record Audit(
         var cases = cases(cib, trials.stream().filter(it -> it.policy() == policy).toList());
         var searches =
                 cases.stream()
-                        .limit(MOST_TRIED)
+                        .limit(MAX_ADVISED_FINDINGS)
                         .<Supplier<AuditFinding>>map(it -> () -> it.advised(events))
                         .toList();
         var findings = new ArrayList<>(workers.all(Stage.REMEDIES, searches));
-        cases.stream().skip(MOST_TRIED).forEach(it -> findings.add(it.finding()));
+        cases.stream().skip(MAX_ADVISED_FINDINGS).forEach(it -> findings.add(it.finding()));
         return new Audit(
                 policy, trials, findings, events.hosts(policy, false), events.down(policy));
     }
 
-    private static List<EventImpact> trialsOf(
+    private static List<EventImpact> impactsOf(
             NodeName host, EventSimulator events, Policy inForce) {
-        return events.playAll(host, Policy.PACEMAKER).stream()
-                .flatMap(impact -> Stream.of(impact, continuityTrial(impact, events, inForce)))
+        return events.simulateAll(host, Policy.PACEMAKER).stream()
+                .flatMap(impact -> Stream.of(impact, continuityImpact(impact, events, inForce)))
                 .toList();
     }
 
     /// Simulates the same event under `continuity`. If that is only for comparison, skips the hosts for which nothing can
     /// improve, because a large cluster has many hosts.
-    private static EventImpact continuityTrial(
+    private static EventImpact continuityImpact(
             EventImpact other, EventSimulator events, Policy inForce) {
         boolean mayDiffer =
                 switch (other.event()) {
@@ -125,7 +125,7 @@ public record Audit(
                     case RETURNED -> !other.outages().isEmpty();
                 };
         return mayDiffer
-                ? events.play(other.host(), other.event(), Policy.CONTINUITY)
+                ? events.simulate(other.host(), other.event(), Policy.CONTINUITY)
                 : other.under(Policy.CONTINUITY);
     }
 
@@ -258,7 +258,7 @@ public record Audit(
         AuditFinding advised(EventSimulator events) {
             EventImpact impact = worst.getFirst().trial();
             Schedule schedule = events.schedule(impact.host(), impact.event(), impact.policy());
-            var advisor = Advisor.of(events.present(impact.policy())).supposing(schedule);
+            var advisor = Advisor.of(events.present(impact.policy())).forWhatIf(schedule);
             var goals = worst.stream().map(Harm::goal).toList();
             var given = Set.of(impact.host());
             Optional<Tried> tried =
@@ -294,7 +294,7 @@ public record Audit(
                                     && !(it.reason() instanceof Reason.WaitsForFencing)
                                     && !(it.reason() instanceof Reason.PromotionScore score
                                             && score.node().equals(host)))
-                    .map(it -> it.reason().from(withoutEvent(it.because(), host)))
+                    .map(it -> it.reason().causedBy(withoutEvent(it.because(), host)))
                     .toList();
         }
     }

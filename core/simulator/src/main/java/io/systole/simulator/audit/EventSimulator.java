@@ -33,7 +33,7 @@ final class EventSimulator {
     private final Instant present;
 
     /// The plan without any event, by policy. Resources that are interrupted even then don't count.
-    private final Map<Policy, Baseline> anyway = new HashMap<>();
+    private final Map<Policy, Baseline> baseline = new HashMap<>();
 
     private record Baseline(Observation state, List<Outcome> outcomes, List<String> promoted) {
         /// Returns the outages that the event on this host causes.
@@ -55,18 +55,19 @@ final class EventSimulator {
         for (Policy policy : Policy.values()) {
             Explanation plan =
                     Simulation.schedule(this.cib, List.of(), policy, present).explanation();
-            anyway.put(policy, new Baseline(plan.observation(), plan.outcomes(), plan.promoted()));
+            baseline.put(
+                    policy, new Baseline(plan.observation(), plan.outcomes(), plan.promoted()));
         }
     }
 
-    private Baseline anyway(Policy policy) {
-        return Objects.requireNonNull(anyway.get(policy));
+    private Baseline baseline(Policy policy) {
+        return Objects.requireNonNull(baseline.get(policy));
     }
 
     /// Whether the cluster can recover anything. It can't in maintenance mode, without quorum or without a fence device, and
     /// each simulation would only show that again.
     boolean canRecover(Policy policy) {
-        Observation state = anyway(policy).state();
+        Observation state = baseline(policy).state();
         return !state.isInMaintenanceMode()
                 && (cib.hasQuorum()
                         || state.option("no-quorum-policy")
@@ -82,9 +83,9 @@ final class EventSimulator {
 
     /// Returns the resources that should run, but have no copy that runs both now and after the plan that is due.
     List<String> down(Policy policy) {
-        Observation state = anyway(policy).state();
+        Observation state = baseline(policy).state();
         var up =
-                anyway(policy).outcomes().stream()
+                baseline(policy).outcomes().stream()
                         .filter(it -> it.healthy() && !it.before().isEmpty())
                         .map(it -> InstanceName.base(it.name()))
                         .collect(Collectors.toSet());
@@ -98,7 +99,7 @@ final class EventSimulator {
 
     /// Returns the cluster nodes and remote nodes that are in service, or the others.
     List<NodeName> hosts(Policy policy, boolean inService) {
-        return anyway(policy).state().status().nodes().stream()
+        return baseline(policy).state().status().nodes().stream()
                 .filter(node -> node.kind() != NodeStatus.Kind.GUEST)
                 .filter(node -> inService == (node.state() == NodeStatus.State.ONLINE))
                 .map(NodeStatus::name)
@@ -120,25 +121,25 @@ final class EventSimulator {
     }
 
     /// Simulates each event for the host. The drain is planned only once.
-    List<EventImpact> playAll(NodeName host, Policy policy) {
-        EventImpact loss = play(host, HostScenario.LOST, policy);
+    List<EventImpact> simulateAll(NodeName host, Policy policy) {
+        EventImpact loss = simulate(host, HostScenario.LOST, policy);
         Schedule drain = schedule(host, HostScenario.DRAINED, policy);
         return List.of(
-                trial(host, HostScenario.DRAINED, drain),
+                impactOf(host, HostScenario.DRAINED, drain),
                 loss,
-                trial(host, HostScenario.RETURNED, returnAfter(drain, host)));
+                impactOf(host, HostScenario.RETURNED, returnAfter(drain, host)));
     }
 
-    EventImpact play(NodeName host, HostScenario event, Policy policy) {
-        return trial(host, event, schedule(host, event, policy));
+    EventImpact simulate(NodeName host, HostScenario event, Policy policy) {
+        return impactOf(host, event, schedule(host, event, policy));
     }
 
-    private EventImpact trial(NodeName host, HostScenario event, Schedule plan) {
-        Baseline before = anyway(plan.input().policy());
+    private EventImpact impactOf(NodeName host, HostScenario event, Schedule plan) {
+        Baseline before = baseline(plan.input().policy());
         return switch (event) {
             case DRAINED -> {
                 ImpactReport impact = plan.impact();
-                yield trial(
+                yield impactOf(
                         host,
                         event,
                         plan,
@@ -151,7 +152,7 @@ final class EventSimulator {
                 var loss =
                         LossSimulation.of(
                                 host, plan, before.state(), before.promoted(), Reach.UNTIL_AT_REST);
-                yield trial(
+                yield impactOf(
                         host,
                         event,
                         plan,
@@ -160,11 +161,11 @@ final class EventSimulator {
                         loss.unpromoted());
             }
             case RETURNED ->
-                    trial(host, event, plan, plan.impact().outages(), List.of(), List.of());
+                    impactOf(host, event, plan, plan.impact().outages(), List.of(), List.of());
         };
     }
 
-    private static EventImpact trial(
+    private static EventImpact impactOf(
             NodeName host,
             HostScenario event,
             Schedule plan,

@@ -29,7 +29,7 @@ final class Switchovers {
                                 "master-" + InstanceName.base(it.resource()),
                                 it.from(),
                                 it.promotedOn().get());
-        return root == after.root() ? after : CibReader.understand(root, after);
+        return root == after.root() ? after : CibReader.fromTree(root, after);
     }
 
     private static Element exchanged(Element root, String name, NodeName one, NodeName other) {
@@ -48,9 +48,9 @@ final class Switchovers {
 
     /// A transient value hides a permanent one.
     private static Optional<String> value(Element root, NodeName node, String name) {
-        return root.everything()
+        return root.selfAndDescendants()
                 .filter(it -> isOf(it, node))
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .filter(it -> isPair(it, name))
                 .flatMap(it -> it.attribute("value").stream())
                 .reduce((_, later) -> later);

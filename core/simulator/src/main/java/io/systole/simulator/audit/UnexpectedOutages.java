@@ -10,7 +10,7 @@ import java.util.List;
 /// Selects the outages that an administrator would not expect from the drain, loss or return of a host.
 record UnexpectedOutages(NodeName host, HostScenario event, Explanation plan) {
     List<Outage> among(Collection<Outage> outages) {
-        var candidates = outages.stream().filter(this::isSurprise).toList();
+        var candidates = outages.stream().filter(this::isUnexpected).toList();
         if (candidates.isEmpty()) return candidates;
         // A resource that moves back to its colocation partner behaves as configured.
         var rejoining =
@@ -25,7 +25,7 @@ record UnexpectedOutages(NodeName host, HostScenario event, Explanation plan) {
                 .toList();
     }
 
-    private boolean isSurprise(Outage outage) {
+    private boolean isUnexpected(Outage outage) {
         if (host.isSame(outage.resource())) return false; // The connection to the remote node.
         if (!plan.host(outage.from()).equals(host)) return true;
         // The other instances or replicas keep running.

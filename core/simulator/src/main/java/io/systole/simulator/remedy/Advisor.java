@@ -41,15 +41,15 @@ public final class Advisor {
     private final Schedule schedule;
     private final Explanation plan;
     private final ConfiguredIds configured;
-    private final RemedySimulator trials;
-    private final RemedyFilter gate;
+    private final RemedySimulator simulator;
+    private final RemedyFilter filter;
     private final int budget;
     private final Set<NodeName> occupied;
     private final Map<List<Object>, Optional<Fix>> known = new HashMap<>();
 
     private Advisor(RemedySimulator simulator, RemedyFilter filter) {
-        this.trials = simulator;
-        this.gate = filter;
+        this.simulator = simulator;
+        this.filter = filter;
         this.schedule = simulator.original();
         this.plan = schedule.explanation();
         this.configured = new ConfiguredIds(schedule);
@@ -70,14 +70,14 @@ public final class Advisor {
 
     /// Returns an advisor for the plan after a what-if event, such as a drain. A fix is applied to the cluster as it is, so it
     /// has to pass the filter there as well.
-    public Advisor supposing(Schedule other) {
+    public Advisor forWhatIf(Schedule other) {
         var whatIf = new RemedySimulator(other);
-        return new Advisor(whatIf, new RemedyFilter(trials, whatIf));
+        return new Advisor(whatIf, new RemedyFilter(simulator, whatIf));
     }
 
     /// Returns an advisor for the drain of this host, with all other hosts in service.
-    public Advisor supposingDrain(NodeName host) {
-        return supposing(trials.drains().plan(schedule.input(), host));
+    public Advisor forDrainOf(NodeName host) {
+        return forWhatIf(simulator.drains().plan(schedule.input(), host));
     }
 
     /// Explains what happens to a resource and its parts, why, and what would fix it if something is wrong.
@@ -109,13 +109,13 @@ public final class Advisor {
         if (allowed.isMet(plan)) return fix(there);
         Optional<Fix> fix = fix(allowed);
         // One fix often reaches both goals.
-        return fix.flatMap(
-                it -> trials.reaches(there, it.remedies()) ? gate.pass(there, it.remedies()) : fix);
+        return fix.flatMap(it ->
+                simulator.reaches(there, it.remedies()) ? filter.pass(there, it.remedies()) : fix);
     }
 
     /// Returns a fix that avoids the outage of a resource, or lets it move if it is held.
     public Optional<Fix> fix(String resource) {
-        if (left() <= 0) return Optional.empty();
+        if (remainingPlans() <= 0) return Optional.empty();
         return plan.why(resource).stream()
                 .findFirst()
                 .flatMap(this::goal)
@@ -124,7 +124,7 @@ public final class Advisor {
 
     /// Returns the held resources, each with the fix that lets it move.
     public static List<AdvisedAnswer<HeldResource>> stays(Schedule schedule) {
-        if (schedule.stays().isEmpty()) return List.of();
+        if (schedule.heldResources().isEmpty()) return List.of();
         var advisor = of(schedule);
         return schedule.impact().stays().stream()
                 .map(it ->
@@ -145,7 +145,7 @@ public final class Advisor {
     /// Returns a fix that reaches the goal. Ending a drain in progress is advised only for resources that it would leave
     /// stopped, and only if nothing else helps.
     public Optional<Fix> fix(Goal goal) {
-        if (goal.isToSpare() || goal instanceof Goal.Leaves) return fix(goal, occupied);
+        if (goal.avoidsInterruption() || goal instanceof Goal.Leaves) return fix(goal, occupied);
         var draining =
                 goal.outcomes(plan).stream()
                         .flatMap(it -> it.before().stream())
@@ -161,34 +161,34 @@ public final class Advisor {
                 List.of(goal, given),
                 _ ->
                         new FixSearch(
-                                        trials,
-                                        gate,
+                                        simulator,
+                                        filter,
                                         goal,
                                         tried -> new RemedyFinder(configured, tried, goal, given),
-                                        Math.min(budget, left()))
+                                        Math.min(budget, remainingPlans()))
                                 .run());
     }
 
     /// Simulates a change that the caller proposes, such as a diagnostic, and returns it as a fix if it passes the filter.
-    public Optional<Fix> check(Function<Remedies, Stream<Remedy>> proposal) {
-        return check(Goal.none(), proposal);
+    public Optional<Fix> confirm(Function<RemedyFactory, Stream<Remedy>> proposal) {
+        return confirm(Goal.none(), proposal);
     }
 
-    public Optional<Fix> check(Goal goal, Function<Remedies, Stream<Remedy>> proposal) {
-        return gate.pass(goal, proposal.apply(new Remedies(configured)).toList());
+    public Optional<Fix> confirm(Goal goal, Function<RemedyFactory, Stream<Remedy>> proposal) {
+        return filter.pass(goal, proposal.apply(new RemedyFactory(configured)).toList());
     }
 
     /// Describes the effects of a change, whether or not it may be advised: `n1 is fenced, erp starts on n2`. Empty if it has
     /// none.
-    public Optional<String> preview(Function<Remedies, Stream<Remedy>> proposal) {
-        return preview(proposal.apply(new Remedies(configured)).toList(), _ -> true);
+    public Optional<String> preview(Function<RemedyFactory, Stream<Remedy>> proposal) {
+        return preview(proposal.apply(new RemedyFactory(configured)).toList(), _ -> true);
     }
 
     private Optional<String> preview(List<Remedy> remedies, Predicate<Outcome> which) {
         var parts = new ArrayList<String>();
-        trials.fenced(remedies).forEach(it -> parts.add(it + " is fenced"));
+        simulator.fenced(remedies).forEach(it -> parts.add(it + " is fenced"));
         var changes =
-                trials.changes(remedies).stream()
+                simulator.changes(remedies).stream()
                         .filter(which)
                         .sorted(Comparator.comparing(it -> !it.disturbed()))
                         .toList();
@@ -208,7 +208,8 @@ public final class Advisor {
                                         .of(List.of(it)))
                         .findFirst()
                         .orElse(List.of());
-        if (ends.isEmpty() || own.before().isEmpty() || left() <= 0) return Optional.empty();
+        if (ends.isEmpty() || own.before().isEmpty() || remainingPlans() <= 0)
+            return Optional.empty();
         return preview(ends, it -> it.name().equals(own.name()) && it.before().equals(own.before()))
                 .map("When the maintenance ends, %s."::formatted);
     }
@@ -222,8 +223,8 @@ public final class Advisor {
                 .findFirst();
     }
 
-    private int left() {
-        return GOALS * budget - trials.plans();
+    private int remainingPlans() {
+        return GOALS * budget - simulator.plans();
     }
 
     /// Derives the goal that an operator who asks about this outcome would have. Empty if there is no problem, or the harm is
@@ -232,7 +233,7 @@ public final class Advisor {
         Outcome it = why.outcome();
         String name = it.name();
         var reasons = why.causes().stream().map(Cause::reason).toList();
-        if (reasons.stream().anyMatch(Reason::isDoubt)) return Optional.empty();
+        if (reasons.stream().anyMatch(Reason::isInDoubt)) return Optional.empty();
         boolean isRemoved = reasons.stream().anyMatch(Reason.Removed.class::isInstance);
         if (!it.after().isEmpty()
                 && (isRemoved || reasons.stream().anyMatch(Reason.Disabled.class::isInstance)))

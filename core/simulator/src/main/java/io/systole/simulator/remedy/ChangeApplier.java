@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 final class ChangeApplier {
     private ChangeApplier() {}
 
-    static Element of(Element root, Change change) {
+    static Element apply(Element root, Change change) {
         return switch (change) {
             case Change.Meta(var resource, var name, var value) ->
                     within(
@@ -83,7 +83,8 @@ final class ChangeApplier {
                 Element changed = root;
                 for (NodeName node : nodes)
                     for (String name : names)
-                        changed = of(changed, new Change.Capacity(node, name, Integer.MAX_VALUE));
+                        changed =
+                                apply(changed, new Change.Capacity(node, name, Integer.MAX_VALUE));
                 yield changed;
             }
             case Change.Location it ->
@@ -147,8 +148,8 @@ final class ChangeApplier {
                 section(root, "constraints", all -> TreeEdit.childWithId(all, rule, it -> it));
         return move.isLive()
                 ? moved
-                : of(
-                        of(moved, new Change.Meta(move.resource(), "allow-migrate", "false")),
+                : apply(
+                        apply(moved, new Change.Meta(move.resource(), "allow-migrate", "false")),
                         new Change.Meta(move.resource(), "on-drain", "relocate"));
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /// set. This part of [RemedyFilter] compares the effects of the constraints with and without the remedies.
 record ConstraintGuard(
         ConfiguredIds configured, ConstraintEffects original, List<Remedy> remedies) {
-    boolean objects(ConstraintEffects simulated) {
+    boolean rejects(ConstraintEffects simulated) {
         return breaksColocation(simulated)
                 || liftsOtherBan(simulated)
                 || overridesProgram(simulated);

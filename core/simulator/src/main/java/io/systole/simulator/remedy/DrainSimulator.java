@@ -38,7 +38,7 @@ final class DrainSimulator {
     private final List<NodeName> drained;
     private final int mostHosts;
     private final Map<NodeName, Drain> without = new HashMap<>();
-    private @Nullable Schedule atRest;
+    private @Nullable Schedule idlePlan;
 
     DrainSimulator(Schedule original) {
         this.original = original;
@@ -70,9 +70,9 @@ final class DrainSimulator {
 
     private boolean isWorse(Drain with, NodeName host, boolean mayHold) {
         if (with.isClean()) return false;
-        Drain before = without.computeIfAbsent(host, _ -> drain(atRest(), host));
-        Set<String> running = active(atRest(), _ -> true);
-        Set<String> reachable = active(atRest(), it -> !atRest().explanation().isLost(it));
+        Drain before = without.computeIfAbsent(host, _ -> drain(idlePlan(), host));
+        Set<String> running = active(idlePlan(), _ -> true);
+        Set<String> reachable = active(idlePlan(), it -> !idlePlan().explanation().isLost(it));
         boolean blocks =
                 !Collections.disjoint(with.remaining(), running)
                         && !(mayHold && !Collections.disjoint(before.down(), with.remaining()));
@@ -82,9 +82,9 @@ final class DrainSimulator {
                                 > before.down().size());
     }
 
-    private Schedule atRest() {
-        if (atRest == null) atRest = new TransitionForecast(original).last();
-        return atRest;
+    private Schedule idlePlan() {
+        if (idlePlan == null) idlePlan = new TransitionForecast(original).last();
+        return idlePlan;
     }
 
     Schedule plan(Schedule.Input cluster, NodeName host) {

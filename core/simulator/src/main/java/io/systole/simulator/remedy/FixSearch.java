@@ -20,8 +20,8 @@ final class FixSearch {
     /// How often a setting is extended to the resources that turn out to need it as well.
     private static final int MOST_EXTENSIONS = 3;
 
-    private final RemedySimulator trials;
-    private final RemedyFilter gate;
+    private final RemedySimulator simulator;
+    private final RemedyFilter filter;
     private final Goal goal;
     private final Function<Schedule, RemedyFinder> finder;
     private final int budget;
@@ -34,8 +34,8 @@ final class FixSearch {
             Goal goal,
             Function<Schedule, RemedyFinder> finder,
             int budget) {
-        this.trials = simulator;
-        this.gate = filter;
+        this.simulator = simulator;
+        this.filter = filter;
         this.goal = goal;
         this.finder = finder;
         this.budget = budget;
@@ -46,7 +46,7 @@ final class FixSearch {
     Optional<Fix> run() {
         Fix best = null;
         for (List<Remedy> step : steps()) {
-            if (trials.plans() >= lastPlan) break;
+            if (simulator.plans() >= lastPlan) break;
             if (best != null
                     && (interruptions(best.remedies()) == 0
                             || tier(step).compareTo(tier(best.remedies())) > 0)) break;
@@ -54,14 +54,14 @@ final class FixSearch {
             best =
                     extended(step, MOST_EXTENSIONS)
                             .filter(it -> interruptions(it) < fewest)
-                            .flatMap(it -> gate.pass(goal, withoutSpare(it)))
+                            .flatMap(it -> filter.pass(goal, withoutRedundant(it)))
                             .orElse(best);
         }
         return Optional.ofNullable(best);
     }
 
     private long interruptions(List<Remedy> step) {
-        return trials.of(step).schedule().explanation().outcomes().stream()
+        return simulator.of(step).schedule().explanation().outcomes().stream()
                 .filter(Outcome::disturbed)
                 .count();
     }
@@ -76,7 +76,7 @@ final class FixSearch {
     private List<List<Remedy>> steps() {
         var steps = new LinkedHashMap<Object, List<Remedy>>();
         var alike = new HashMap<Object, Integer>();
-        for (Remedy remedy : proposed(trials.original())) {
+        for (Remedy remedy : proposed(simulator.original())) {
             Object step = remedy.step();
             if (!steps.containsKey(step)
                     && step instanceof Change
@@ -105,10 +105,10 @@ final class FixSearch {
 
     /// Extends the step to further resources until it reaches the goal. Empty if the goal needs a different change, too.
     private Optional<List<Remedy>> extended(List<Remedy> step, int extensions) {
-        if (trials.reaches(goal, step)) return Optional.of(step);
-        if (extensions == 0 || trials.plans() >= lastPlan) return Optional.empty();
+        if (simulator.reaches(goal, step)) return Optional.of(step);
+        if (extensions == 0 || simulator.plans() >= lastPlan) return Optional.empty();
         var same =
-                proposed(trials.of(step).schedule()).stream()
+                proposed(simulator.of(step).schedule()).stream()
                         .filter(it -> it.step().equals(step.getFirst().step()))
                         .toList();
         List<Remedy> more = union(step, same);
@@ -116,11 +116,11 @@ final class FixSearch {
     }
 
     /// Drops the remedies that the goal does not need, unless that would cost more than the whole search.
-    private List<Remedy> withoutSpare(List<Remedy> step) {
+    private List<Remedy> withoutRedundant(List<Remedy> step) {
         if (step.size() == 1 || step.size() > budget) return step;
         for (Remedy spare : step.reversed()) {
             List<Remedy> others = step.stream().filter(it -> !it.equals(spare)).toList();
-            if (trials.reaches(goal, others)) return withoutSpare(others);
+            if (simulator.reaches(goal, others)) return withoutRedundant(others);
         }
         return step;
     }

@@ -69,9 +69,10 @@ public sealed interface Goal {
     }
 
     /// Whether the goal is to avoid an interruption.
-    default boolean isToSpare() {
+    default boolean avoidsInterruption() {
         return this instanceof Spared
-                || (this instanceof All(var goals) && goals.stream().anyMatch(Goal::isToSpare));
+                || (this instanceof All(var goals)
+                        && goals.stream().anyMatch(Goal::avoidsInterruption));
     }
 
     /// Whether the plan achieves the goal.

@@ -20,13 +20,13 @@ final class PlacementRemedies {
     private static final int MOST_ALIKE = 2;
 
     private final ConfiguredIds configured;
-    private final Remedies remedies;
+    private final RemedyFactory remedies;
     private final Explanation plan;
     private final Goal goal;
 
     PlacementRemedies(ConfiguredIds configured, Explanation plan, Goal goal) {
         this.configured = configured;
-        this.remedies = new Remedies(configured);
+        this.remedies = new RemedyFactory(configured);
         this.plan = plan;
         this.goal = goal;
     }
@@ -86,11 +86,11 @@ final class PlacementRemedies {
                 ? provided(
                         "if it can't be made to migrate live",
                         remedies.move(failed.resource(), failed.node(), false))
-                : Remedies.waitUntil(failed.until());
+                : RemedyFactory.waitUntil(failed.until());
     }
 
     private boolean canMigrate(String resource) {
-        return plan.outcomes(configured.resources().movable(resource).orElse(resource)).stream()
+        return plan.outcomes(configured.resources().movableId(resource).orElse(resource)).stream()
                 .allMatch(Outcome::canMigrate);
     }
 

@@ -40,20 +40,20 @@ final class RemedyFilter {
     }
 
     private final RemedySimulator present;
-    private final RemedySimulator supposed;
+    private final RemedySimulator whatIf;
 
     /// @param present  the cluster to which the advice is applied
     /// @param supposed the cluster that the query is about, such as one with a host lost; often the same
-    RemedyFilter(RemedySimulator present, RemedySimulator supposed) {
+    RemedyFilter(RemedySimulator present, RemedySimulator whatIf) {
         this.present = present;
-        this.supposed = supposed;
+        this.whatIf = whatIf;
     }
 
     Optional<Fix> pass(Goal goal, List<Remedy> step) {
-        if (!isOneStep(step) || !supposed.reaches(goal, step)) return Optional.empty();
-        for (RemedySimulator cluster : List.of(supposed, present))
+        if (!isOneStep(step) || !whatIf.reaches(goal, step)) return Optional.empty();
+        for (RemedySimulator cluster : List.of(whatIf, present))
             if (breaksConstraint(cluster, step) || fences(cluster, step)) return Optional.empty();
-        var result = goal.outcomes(supposed.of(step).schedule().explanation());
+        var result = goal.outcomes(whatIf.of(step).schedule().explanation());
         boolean needsDrains =
                 !step.stream().allMatch(it -> it.returnsHost() || cleansFenceDevice(it));
         if (needsDrains
@@ -82,7 +82,7 @@ final class RemedyFilter {
 
     private static boolean breaksConstraint(RemedySimulator cluster, List<Remedy> step) {
         return new ConstraintGuard(new ConfiguredIds(cluster.original()), cluster.effects(), step)
-                .objects(cluster.of(step).schedule().explanation().constraintEffects());
+                .rejects(cluster.of(step).schedule().explanation().constraintEffects());
     }
 
     /// Whether the step causes a fencing. That is allowed for a repair by hand, such as the return of the quorum, which only
@@ -111,11 +111,9 @@ final class RemedyFilter {
         List<Outcome> interrupted = present.interrupted(step);
         var names = interrupted.stream().map(Outcome::name).toList();
         var later =
-                supposed.interrupted(step).stream()
-                        .filter(it -> !names.contains(it.name()))
-                        .toList();
+                whatIf.interrupted(step).stream().filter(it -> !names.contains(it.name())).toList();
         var besides =
-                supposed.changes(step).stream()
+                whatIf.changes(step).stream()
                         .filter(it ->
                                 !result.contains(it)
                                         && !interrupted.contains(it)

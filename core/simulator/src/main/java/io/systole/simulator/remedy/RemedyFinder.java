@@ -35,7 +35,7 @@ final class RemedyFinder {
     private static final int MILD_PREFERENCE = 50;
 
     private final ConfiguredIds configured;
-    private final Remedies remedies;
+    private final RemedyFactory remedies;
     private final PlacementRemedies placement;
     private final Explanation plan;
     private final Policy policy;
@@ -45,7 +45,7 @@ final class RemedyFinder {
     /// @param given nodes whose drain or loss is the premise of the query, so that no remedy may undo it
     RemedyFinder(ConfiguredIds configured, Schedule schedule, Goal goal, Set<NodeName> given) {
         this.configured = configured;
-        this.remedies = new Remedies(configured);
+        this.remedies = new RemedyFactory(configured);
         this.plan = schedule.explanation();
         this.placement = new PlacementRemedies(configured, plan, goal);
         this.policy = schedule.input().policy();
@@ -54,12 +54,12 @@ final class RemedyFinder {
     }
 
     List<Remedy> of(List<Cause> causes) {
-        boolean mayChangePolicy = policy == Policy.PACEMAKER && goal.isToSpare();
+        boolean mayChangePolicy = policy == Policy.PACEMAKER && goal.avoidsInterruption();
         return Stream.of(
                         causes.stream().flatMap(Cause::all).flatMap(this::of),
                         stayInsteadOfStopping(),
                         Cause.reasons(causes).stream().flatMap(this::stopInsteadOfStaying),
-                        when(mayChangePolicy, Remedies.continuity()))
+                        when(mayChangePolicy, RemedyFactory.continuity()))
                 .flatMap(Function.identity())
                 .distinct()
                 .toList();
@@ -124,7 +124,7 @@ final class RemedyFinder {
                                     .flatMap(lack -> placement.room(it.node(), lack)),
                             when(
                                     !it.shortages().isEmpty(),
-                                    Remedies.option(
+                                    RemedyFactory.option(
                                             "placement-strategy", "balanced", Harm.SETTING)));
 
             case Reason.PartnerThere it ->
@@ -160,20 +160,21 @@ final class RemedyFinder {
                                     && other.disturbed()
                                     && Cause.reasons(cause.because()).stream()
                                             .noneMatch(it ->
-                                                    it instanceof Reason.Starting || it.isDoubt()),
+                                                    it instanceof Reason.Starting
+                                                            || it.isInDoubt()),
                             remedies.meta(other.name(), "on-drain", "relocate"));
             case Reason.PromotedOnce it ->
                     provided(
                             "if %s is set up for two primaries, with fencing"
                                     .formatted(it.partner()),
                             remedies.meta(it.partner(), "promoted-max", "2", Harm.RISK));
-            case Reason.TicketMissing it -> Remedies.ticket(it.ticket(), it.standby());
+            case Reason.TicketMissing it -> RemedyFactory.ticket(it.ticket(), it.standby());
             case Reason.LockedElsewhere _ ->
-                    Remedies.option("shutdown-lock", "false", Harm.CONCESSION);
+                    RemedyFactory.option("shutdown-lock", "false", Harm.CONCESSION);
             case Reason.EverythingStopped() ->
-                    Remedies.option("stop-all-resources", "false", Harm.NONE);
+                    RemedyFactory.option("stop-all-resources", "false", Harm.NONE);
             case Reason.NoFenceDevice() ->
-                    Remedies.byHand(
+                    RemedyFactory.manual(
                             "configure a fence device", Harm.SETTING, new Change.FenceDevice());
             case Reason.NoQuorum it ->
                     Stream.concat(
@@ -187,7 +188,7 @@ final class RemedyFinder {
                     provided(
                             "if it uses no disk that the fence device has to grant access to first",
                             remedies.meta(name, "requires", "fencing"));
-            case Reason.MayStillRun it -> when(it.maintenance(), Remedies.rejoin(it.node()));
+            case Reason.MayStillRun it -> when(it.maintenance(), RemedyFactory.rejoin(it.node()));
             case Reason.Outweighed it ->
                     Stream.concat(
                             placement.prefer(it.resource(), it.node(), it.otherScore()),
@@ -211,7 +212,7 @@ final class RemedyFinder {
             case Reason.PromotionScore it ->
                     when(
                             it.score().map(Score::isNegative).orElse(true),
-                            Remedies.byHand(
+                            RemedyFactory.manual(
                                     "find out why the agent of %s does not allow a promotion on %s (see its log; often the replication is broken), and repair that"
                                             .formatted(it.resource(), it.node()),
                                     Harm.NONE,
@@ -228,18 +229,18 @@ final class RemedyFinder {
             case Reason.Option(var name, _) ->
                     when(
                             name.equals("maintenance-mode"),
-                            Remedies.option(name, "false", Harm.NONE));
+                            RemedyFactory.option(name, "false", Harm.NONE));
             case Reason.MigrationFailed it -> placement.afterFailure(it);
             case Reason.Requested it ->
                     when(
                             it.request().kind() != RequestedLocation.Kind.MOVE,
                             remedies.unpin(it.resource(), it.request()));
-            case Reason.Rule it -> Remedies.waitUntil(it.until());
+            case Reason.Rule it -> RemedyFactory.waitUntil(it.until());
             case Reason.Attribute it ->
                     it.otherValues().stream()
                             .filter(_ -> cause.because().isEmpty())
                             .limit(MOST_VALUES)
-                            .flatMap(value -> Remedies.repairBehind(it, value));
+                            .flatMap(value -> RemedyFactory.repairBehind(it, value));
             case Reason.NoNodeForIt _,
                     Reason.CapacityWritten _,
                     Reason.ActiveOnBothEnds _,
@@ -306,7 +307,7 @@ final class RemedyFinder {
                             !unfit.answers() && configured.clusterNodes().contains(node),
                             goal instanceof Goal.MayRunOn
                                     ? remedies.start(List.of(node), false)
-                                    : Remedies.confirmOff(node));
+                                    : RemedyFactory.confirmOff(node));
             case OFFLINE, JOINING, SHUTTING_DOWN -> remedies.start(List.of(node), false);
             case STANDBY -> remedies.end("standby", node);
             case MAINTENANCE -> remedies.end("maintenance", node);
@@ -331,7 +332,7 @@ final class RemedyFinder {
                             failure.resource(),
                             failure.node(),
                             "make %s reachable from %s again".formatted(remote, failure.node())));
-        if (failure.isMonitorTimeout() && goal.isToSpare())
+        if (failure.isMonitorTimeout() && goal.avoidsInterruption())
             return provided(
                     "if the monitor is only slow at times",
                     remedies.meta(failure.resource(), "monitor-retries", "3"));
@@ -380,7 +381,7 @@ final class RemedyFinder {
         return value.flatMap(it ->
                 setting.resource()
                         .map(owner -> remedies.meta(owner, name, it, harmOf(setting, owner)))
-                        .orElseGet(() -> Remedies.resourceDefault(name, it)));
+                        .orElseGet(() -> RemedyFactory.resourceDefault(name, it)));
     }
 
     /// Rates the change of a setting. Enabling another resource is a concession, because somebody has disabled it on purpose.

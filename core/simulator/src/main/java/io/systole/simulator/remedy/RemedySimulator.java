@@ -80,13 +80,13 @@ final class RemedySimulator {
             root =
                     change instanceof Change.Events(var events)
                             ? Simulation.modified(read(root, input), events, now).root()
-                            : ChangeApplier.of(root, change);
+                            : ChangeApplier.apply(root, change);
         }
         return new Schedule.Input(read(root, input), now, policy, input.isLive());
     }
 
     private static Cib read(Element root, Schedule.Input input) {
-        return CibReader.understand(root, input.cib());
+        return CibReader.fromTree(root, input.cib());
     }
 
     Attempt of(List<Remedy> remedies) {
@@ -182,12 +182,12 @@ final class RemedySimulator {
                         .anyMatch(it ->
                                 it.is(ResourceChange.Verb.START)
                                         || it.is(ResourceChange.Verb.PROMOTE));
-        if (schedule.stays().isEmpty()
+        if (schedule.heldResources().isEmpty()
                 || !prepares
                 || changes.stream().anyMatch(it -> it.disturbed() && it.healthy()))
             return new Attempt(schedule, true, List.of());
         Schedule next = plan(schedule.input().with(Simulation.after(schedule)));
-        return next.stays().size() < schedule.stays().size()
+        return next.heldResources().size() < schedule.heldResources().size()
                 ? new Attempt(next, true, changes)
                 : new Attempt(schedule, true, List.of());
     }

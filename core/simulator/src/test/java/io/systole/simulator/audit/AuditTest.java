@@ -85,7 +85,8 @@ class AuditTest {
                                 .outages()));
         assertFalse(
                 staysDown(
-                        "app", events.play(host, HostScenario.LOST, Policy.CONTINUITY).outages()));
+                        "app",
+                        events.simulate(host, HostScenario.LOST, Policy.CONTINUITY).outages()));
     }
 
     /// db and app fill n1. Four other hosts are half full, so each of the two fits only after a migration.
@@ -183,7 +184,7 @@ class AuditTest {
 
     private static Set<String> stopped(Cib cib, EventImpact trial) {
         var report =
-                Simulation.play(
+                Simulation.run(
                         new SimulationRequest(
                                 cib,
                                 SimulationRequest.Depth.EXECUTION,
@@ -216,7 +217,7 @@ class AuditTest {
                 int before =
                         surprises(
                                 finding,
-                                host -> events.play(host, finding.event(), Policy.PACEMAKER));
+                                host -> events.simulate(host, finding.event(), Policy.PACEMAKER));
                 int after =
                         surprises(
                                 finding,
@@ -230,7 +231,7 @@ class AuditTest {
                                                                     Policy.PACEMAKER,
                                                                     false));
                                     return new EventSimulator(changed.cib(), PRESENT)
-                                            .play(host, finding.event(), changed.policy());
+                                            .simulate(host, finding.event(), changed.policy());
                                 });
                 assertTrue(after < before, tried.fix().command());
             }

@@ -17,7 +17,7 @@ public interface ApiRequest {
     String address();
 
     /// Returns a path parameter, such as `id` in `/v1/resources/{id}`.
-    String part(String name);
+    String pathParameter(String name);
 
     /// Returns a query parameter.
     Optional<String> query(String name);

@@ -33,7 +33,7 @@ final class BalanceRoutes {
 
     private static Data<BalancePlan> plan(ClusterView view, QueryExecutor executor)
             throws InterruptedException {
-        return executor.ask(
+        return executor.cached(
                 view.document(),
                 "balance " + view.snapshot().hostReports(LoadReport.TYPE),
                 () -> BalancePlan.of(view, BalancePlan.MOST_MOVES, Set.of()));
@@ -49,7 +49,7 @@ final class BalanceRoutes {
                         .findFirst()
                         .orElseThrow(
                                 () -> RequestSubmitter.refusal(String.join(" ", plan.lines())));
-        submitter.make(
+        submitter.submit(
                 call,
                 move.request(),
                 RequestSubmitter.Outages.REFUSED,

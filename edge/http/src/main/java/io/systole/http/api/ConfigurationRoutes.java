@@ -160,7 +160,7 @@ record ConfigurationRoutes(
     }
 
     private static List<Problem> errors(Element document) {
-        return CibValidator.check(document, "configuration").stream()
+        return CibValidator.validate(document, "configuration").stream()
                 .filter(Problem::isError)
                 .toList();
     }

@@ -65,7 +65,8 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
             int status, Element document, List<String> vms, Separate.Variant variant) {
         List<String> known = NameLookup.movable(document);
         var request = new Separate(vms, variant);
-        if (request.misuse().isPresent()) throw Refusal.malformed(request.misuse().get());
+        if (request.validationError().isPresent())
+            throw Refusal.malformed(request.validationError().get());
         for (String vm : request.resources()) NameValidator.name(status, "VM", vm, known);
         return request;
     }
@@ -79,7 +80,12 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private ApiResponse removeDependency(ApiRequest call) throws InterruptedException {
         return make(
                 call,
-                dependency(404, document(), call.part("vm"), call.part("on"), Depend.Variant.NONE),
+                dependency(
+                        404,
+                        document(),
+                        call.pathParameter("vm"),
+                        call.pathParameter("on"),
+                        Depend.Variant.NONE),
                 call.isSet(ACCEPT));
     }
 
@@ -89,7 +95,7 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
     }
 
     private ApiResponse removeSeparation(ApiRequest call) throws InterruptedException {
-        List<String> vms = List.of(call.part("vms").split(",", -1));
+        List<String> vms = List.of(call.pathParameter("vms").split(",", -1));
         return make(
                 call, separation(404, document(), vms, Separate.Variant.NONE), call.isSet(ACCEPT));
     }
@@ -100,7 +106,7 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
 
     private ApiResponse make(ApiRequest call, Request request, boolean acceptsOutages)
             throws InterruptedException {
-        changes.make(call, request, Outages.accepted(acceptsOutages));
+        changes.submit(call, request, Outages.accepted(acceptsOutages));
         return new Accepted(DEPENDENCIES);
     }
 }

@@ -32,7 +32,7 @@ record DrainRoutes(ClusterFeed feed, RequestSubmitter changes) {
                         "/v1/drains/{host}",
                         Event.Drain.class,
                         "How far the drain of a host is",
-                        call -> Data.of(drain(call.part("host")))),
+                        call -> Data.of(drain(call.pathParameter("host")))),
                 Route.change(
                                 Verb.DELETE,
                                 "/v1/drains/{host}",
@@ -45,7 +45,7 @@ record DrainRoutes(ClusterFeed feed, RequestSubmitter changes) {
         List<NodeName> hosts = NameValidator.hosts(feed.latest().document(), wanted.hosts());
         if (hosts.isEmpty())
             throw Refusal.of(422, "No host", "'hosts' is empty.", "Name at least one host.");
-        changes.make(
+        changes.submit(
                 call,
                 new Request.DrainHosts(hosts, wanted.reason(), wanted.partly()),
                 Outages.accepted(wanted.acceptOutages()));
@@ -63,8 +63,8 @@ record DrainRoutes(ClusterFeed feed, RequestSubmitter changes) {
     }
 
     private ApiResponse undrain(ApiRequest call) throws InterruptedException {
-        NodeName host = NameValidator.host(feed.latest().document(), call.part("host"));
-        changes.make(
+        NodeName host = NameValidator.host(feed.latest().document(), call.pathParameter("host"));
+        changes.submit(
                 call,
                 new Request.UndrainHosts(List.of(host), call.isSet("stay")),
                 Outages.accepted(call.query("acceptOutages").filter("false"::equals).isEmpty()));

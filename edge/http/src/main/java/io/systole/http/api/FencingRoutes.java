@@ -122,7 +122,7 @@ record FencingRoutes(Cluster cluster, ClusterFeed feed) {
     }
 
     private ApiResponse confirm(ApiRequest call) {
-        NodeName host = NameValidator.host(feed.latest().document(), call.part("host"));
+        NodeName host = NameValidator.host(feed.latest().document(), call.pathParameter("host"));
         RequestSubmitter.check(cluster.confirmOff(host));
         RequestSubmitter.log(call, "systole fence confirm " + host);
         return new Accepted(PATH);

@@ -118,7 +118,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
         Instant until = time(call, "until").orElseGet(() -> feed.present().now());
         Instant from = time(call, "from").orElseGet(() -> until.minus(Duration.ofDays(1)));
         if (from.isAfter(until)) throw Refusal.malformed("'from' is later than 'until'.");
-        return questions.ask(
+        return questions.cached(
                 feed.latest().document(),
                 "moves %s %s".formatted(from, until),
                 () -> {
@@ -138,7 +138,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
 
     private static Map<String, NodeName> places(Element document) {
         var places = new TreeMap<String, NodeName>();
-        var single = CibReader.understand(document).resources().single();
+        var single = CibReader.fromTree(document).resources().unclonedPrimitives();
         for (NodeName host : CibValues.hosts(document).keySet())
             for (String resource : ActiveOnHost.on(document, host))
                 if (single.contains(resource)) places.putIfAbsent(resource, host);
@@ -150,7 +150,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
     private Data<Decisions> decisions(ApiRequest call) throws InterruptedException {
         Optional<Instant> before = time(call, "before");
         int limit = limit(call);
-        return questions.ask(
+        return questions.cached(
                 feed.latest().document(),
                 "decisions %s %s".formatted(before, limit),
                 () -> latest(before.orElseGet(() -> feed.present().now()), limit));
@@ -174,9 +174,9 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
     }
 
     private Data<Explained> decision(ApiRequest call) throws InterruptedException {
-        String number = call.part("number");
+        String number = call.pathParameter("number");
         Disclosure disclosure = call.disclosure();
-        return questions.ask(
+        return questions.cached(
                 feed.latest().document(),
                 "decision %s %s".formatted(number, disclosure),
                 () ->

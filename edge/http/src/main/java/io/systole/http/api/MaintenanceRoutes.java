@@ -30,7 +30,7 @@ record MaintenanceRoutes(
         ClusterFeed feed, RequestSubmitter changes, Function<User, OperatedCluster> operated) {
     private static final String PATH = "/v1/maintenance";
     private static final String ACCEPT = "acceptOutages";
-    private static final RunOptions NO_TERMS = new RunOptions(false, false, false);
+    private static final RunOptions NO_OPTIONS = new RunOptions(false, false, false);
 
     /// @param asPlanned the run pauses before an interruption that its plan does not have now
     public record NewRun(List<String> hosts, boolean asPlanned) {}
@@ -82,7 +82,7 @@ record MaintenanceRoutes(
                     options.reboots(),
                     MaintenanceRun.isInterrupted(cluster),
                     MaintenanceText.next(cluster),
-                    options.resumption());
+                    options.resumeCommand());
         }
 
         private static Progress progress(List<HostOfRun> hosts) {
@@ -155,7 +155,7 @@ record MaintenanceRoutes(
                 "run " + String.join(" ", wanted.hosts()),
                 requests ->
                         wanted.asPlanned()
-                                ? requests.run(plan, NO_TERMS)
+                                ? requests.run(plan, NO_OPTIONS)
                                 : requests.run(hosts, call.isSet(Route.FORCE)));
         return new Accepted(PATH);
     }
@@ -168,7 +168,7 @@ record MaintenanceRoutes(
         request(
                 call,
                 "resume",
-                it -> accepted.map(plan -> it.resume(plan, NO_TERMS)).orElseGet(it::resume));
+                it -> accepted.map(plan -> it.resume(plan, NO_OPTIONS)).orElseGet(it::resume));
         return new Accepted(PATH);
     }
 
@@ -206,8 +206,9 @@ record MaintenanceRoutes(
                         .map(it ->
                                 "%s has not rebooted, as the run asks. To continue: %s. To skip the host: systole maintenance skip"
                                         .formatted(
-                                                it, RunOptions.of(now.document()).resumption())));
-        changes.make(
+                                                it,
+                                                RunOptions.of(now.document()).resumeCommand())));
+        changes.submit(
                 call,
                 new Request.UndrainHosts(
                         List.of(

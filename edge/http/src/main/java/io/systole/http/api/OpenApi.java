@@ -36,7 +36,7 @@ final class OpenApi {
                     .put(route.verb().name().toLowerCase(Locale.ROOT), api.operation(route));
         var events = new LinkedHashMap<String, Object>();
         for (Class<?> event : Event.class.getPermittedSubclasses())
-            events.put(Event.name(event), api.schemas.given(Event.dataType(event)));
+            events.put(Event.name(event), api.schemas.responseSchema(Event.dataType(event)));
         var description = new LinkedHashMap<String, Object>();
         description.put("openapi", "3.1.0");
         description.put("info", Map.of("title", "Systole", "version", "1"));
@@ -56,7 +56,9 @@ final class OpenApi {
             case Content.Data(var type) ->
                     operation.put(
                             "requestBody",
-                            new Body(true, content("application/json", schemas.taken(type))));
+                            new Body(
+                                    true,
+                                    content("application/json", schemas.requestSchema(type))));
             case Content.Text(var type) ->
                     operation.put("requestBody", new Body(true, content(type, TEXT)));
         }
@@ -80,7 +82,7 @@ final class OpenApi {
                     responses.put(
                             "2XX", Map.of("description", "Accepted. See the Location header"));
             case Content.Data(var type) ->
-                    responses.put("200", answer("application/json", schemas.given(type)));
+                    responses.put("200", answer("application/json", schemas.responseSchema(type)));
             case Content.Text(var type) -> responses.put("200", answer(type, TEXT));
         }
         responses.put("default", problem("What is wrong, and what to do about it"));
@@ -98,7 +100,7 @@ final class OpenApi {
     private Response problem(String description) {
         return new Response(
                 description,
-                content("application/problem+json", schemas.given(Refusal.Problem.class)));
+                content("application/problem+json", schemas.responseSchema(Refusal.Problem.class)));
     }
 
     private static Response answer(String type, Map<String, Object> schema) {

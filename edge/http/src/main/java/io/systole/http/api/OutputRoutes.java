@@ -27,7 +27,7 @@ final class OutputRoutes {
                             return output(
                                     call,
                                     operated.apply(call.user())
-                                            .knowing(latest.view(), latest.status()),
+                                            .withCachedView(latest.view(), latest.status()),
                                     executor);
                         })
                 .with(OutputRequest.PARAMETERS.toArray(String[]::new));
@@ -56,7 +56,7 @@ final class OutputRoutes {
         String text =
                 executor.work(() -> {
                     request.query()
-                            .objection(cluster.snapshot())
+                            .unknownNameError(cluster.snapshot())
                             .ifPresent(it -> {
                                 throw Refusal.of(404, "Unknown name", it);
                             });

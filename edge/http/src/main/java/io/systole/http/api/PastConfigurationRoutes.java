@@ -57,9 +57,9 @@ record PastConfigurationRoutes(
     }
 
     private ApiResponse rollBack(ApiRequest call) throws InterruptedException {
-        String number = call.part("number");
+        String number = call.pathParameter("number");
         Request request = questions.work(() -> restoring(number, feed.present().document()));
-        changes.make(call, request, RequestSubmitter.Outages.accepted(call.isSet(ACCEPT)));
+        changes.submit(call, request, RequestSubmitter.Outages.accepted(call.isSet(ACCEPT)));
         return new ApiResponse.Accepted(PATH);
     }
 
@@ -80,14 +80,14 @@ record PastConfigurationRoutes(
     private Data<Configurations> configurations(ApiRequest call) throws InterruptedException {
         Optional<Instant> from = HistoryRoutes.time(call, "from");
         Disclosure disclosure = call.disclosure();
-        return questions.ask(
+        return questions.cached(
                 feed.latest().document(),
                 "configurations " + from + disclosure,
                 () -> new Configurations(read(from, disclosure).changes()));
     }
 
     private ApiResponse configuration(ApiRequest call) throws InterruptedException {
-        String number = call.part("number");
+        String number = call.pathParameter("number");
         Element document = questions.work(() -> known(number));
         return new Text(XML, xml(document, feed.present().document(), call.disclosure()), Map.of());
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Runs the expensive work of API requests, such as simulations, on a few threads, so that it can't hold up everything else.
 /// Equal queries about the same CIB are computed once.
 public final class QueryExecutor implements AutoCloseable {
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int LONGEST_QUEUE = 64;
 
     /// Half of the processors are left to the cluster and to requests that only read.
@@ -44,7 +44,7 @@ public final class QueryExecutor implements AutoCloseable {
 
     /// @param about the CIB that the query is about
     /// @param key   the cache key, which must contain all that the answer depends on
-    <A extends Record> Data<A> ask(Element about, String key, Supplier<A> answer)
+    <A extends Record> Data<A> cached(Element about, String key, Supplier<A> answer)
             throws InterruptedException {
         @SuppressWarnings("unchecked") // Each key has answers of one type.
         Data<A> data = (Data<A>) await(find(about, key, () -> Data.of(answer.get())));
@@ -73,7 +73,7 @@ public final class QueryExecutor implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> submit(Supplier<T> work) {
-        long latest = System.nanoTime() + LONGEST.toNanos();
+        long latest = System.nanoTime() + TIMEOUT.toNanos();
         try {
             return CompletableFuture.supplyAsync(
                     () -> {
@@ -89,7 +89,7 @@ public final class QueryExecutor implements AutoCloseable {
 
     private static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
         try {
-            return answer.get(LONGEST.toSeconds(), TimeUnit.SECONDS);
+            return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException tooLong) {
             throw busy();
         } catch (ExecutionException failed) {

@@ -75,12 +75,15 @@ record QueryRoutes(
                         "/v1/why/{thing}",
                         WhyReport.class,
                         "Why a host or a resource is as it is",
-                        call -> why(call.part("thing"))),
+                        call -> why(call.pathParameter("thing"))),
                 Route.get(
                         "/v1/why-not/{resource}/{host}",
                         WhyReport.class,
                         "Why a resource is not on a host",
-                        call -> whyNot(call.part("resource"), call.part("host"))));
+                        call ->
+                                whyNot(
+                                        call.pathParameter("resource"),
+                                        call.pathParameter("host"))));
     }
 
     private Data<PlanReport> plan(WhatIfRequest whatIf) throws InterruptedException {
@@ -90,7 +93,7 @@ record QueryRoutes(
                 || NameValidator.hosts(now.document(), whatIf.drain()).stream()
                         .anyMatch(it -> !Drain.isOn(now.document(), it))) cluster.repeatPrechecks();
         DaemonReports reports = cluster.reports();
-        return questions.ask(
+        return questions.cached(
                 now.document(),
                 "plan " + whatIf + reports.prechecks().problems() + reports.prechecks().missed(),
                 () ->
@@ -102,7 +105,7 @@ record QueryRoutes(
 
     private Data<Findings> doctor() throws InterruptedException {
         FeedSnapshot now = feed.latest();
-        return questions.ask(
+        return questions.cached(
                 now.document(),
                 "doctor " + now.batch(),
                 () ->
@@ -135,7 +138,7 @@ record QueryRoutes(
         var leftovers = now.status().troubles();
         for (NodeName host : now.snapshot().hosts())
             if (host.isSame(thing)) return Data.of(WhyReport.of(now.view(), host).with(leftovers));
-        return questions.ask(
+        return questions.cached(
                 now.document(),
                 "why " + thing + leftovers,
                 () -> {
@@ -148,7 +151,7 @@ record QueryRoutes(
     private Data<WhyReport> whyNot(String resource, String host) throws InterruptedException {
         FeedSnapshot now = feed.latest();
         NodeName node = NameValidator.host(now.document(), host);
-        return questions.ask(
+        return questions.cached(
                 now.document(),
                 "why-not %s %s".formatted(resource, host),
                 () -> {

@@ -30,14 +30,14 @@ final class RequestSubmitter {
 
     private final Function<User, OperatedCluster> operated;
     private final ClusterFeed feed;
-    private final QueryExecutor questions;
+    private final QueryExecutor executor;
     private final RateLimit limit = new RateLimit(CHANGES_A_MINUTE);
 
     RequestSubmitter(
-            Function<User, OperatedCluster> operated, ClusterFeed feed, QueryExecutor questions) {
+            Function<User, OperatedCluster> operated, ClusterFeed feed, QueryExecutor executor) {
         this.operated = operated;
         this.feed = feed;
-        this.questions = questions;
+        this.executor = executor;
     }
 
     /// Whether the caller accepts planned interruptions.
@@ -81,16 +81,16 @@ final class RequestSubmitter {
         LOG.log(Level.INFO, "{0}: {1}{2}", call.user().name(), command, reason);
     }
 
-    void make(ApiRequest call, Request request, Outages outages) throws InterruptedException {
-        make(call, request, outages, call.reason());
+    void submit(ApiRequest call, Request request, Outages outages) throws InterruptedException {
+        submit(call, request, outages, call.reason());
     }
 
-    void make(ApiRequest call, Request request, Outages outages, Optional<String> reason)
+    void submit(ApiRequest call, Request request, Outages outages, Optional<String> reason)
             throws InterruptedException {
         User user = call.user();
         if (isMade(request, feed.present(), call.isSet(Route.FORCE))) return;
         limit.check(user.name(), user.name() + " has made too many changes.");
-        var caller = new Caller(questions, outages, call.isSet(Route.FORCE));
+        var caller = new Caller(executor, outages, call.isSet(Route.FORCE));
         RequestSubmission.submit(operated.apply(user), request, reason, caller)
                 .ifPresent(RequestSubmitter::refuse);
         limit.count(user.name());
@@ -113,13 +113,13 @@ final class RequestSubmitter {
         Cluster cluster = operated.apply(call.user()).cluster();
         cluster.repeatPrechecks();
         Snapshot now = feed.present().with(cluster.reports());
-        RunPlan plan = questions.work(() -> RunPlan.of(now, hosts, call.isSet(Route.FORCE)));
-        check(questions.work(plan::obstacle));
+        RunPlan plan = executor.work(() -> RunPlan.of(now, hosts, call.isSet(Route.FORCE)));
+        check(executor.work(plan::obstacle));
         return plan;
     }
 
     RunPlan planRest(Snapshot now) throws InterruptedException {
-        return questions.work(() -> RunPlan.ofRest(now));
+        return executor.work(() -> RunPlan.ofRest(now));
     }
 
     /// Whether nothing is left to change.

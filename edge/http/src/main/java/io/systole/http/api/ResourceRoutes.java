@@ -33,7 +33,7 @@ import java.util.function.Function;
 record ResourceRoutes(
         Cluster cluster, ClusterFeed feed, RequestSubmitter changes, QueryExecutor questions) {
     private static final String RESOURCE = "/v1/resources/";
-    private static final String WISH = "/v1/wishes/{vm}";
+    private static final String PIN_PATH = "/v1/wishes/{vm}";
     private static final String ACCEPT = "acceptOutages";
 
     public enum Manner {
@@ -76,12 +76,12 @@ record ResourceRoutes(
                         .with(ACCEPT),
                 Route.change(
                                 Verb.PUT,
-                                WISH,
+                                PIN_PATH,
                                 NewPin.class,
                                 "Keep a VM on a host, or away from it",
-                                this::wish)
+                                this::pin)
                         .with(ACCEPT),
-                Route.change(Verb.DELETE, WISH, "End all wishes for a VM", this::endWishes)
+                Route.change(Verb.DELETE, PIN_PATH, "End all wishes for a VM", this::unpin)
                         .with(ACCEPT));
     }
 
@@ -107,7 +107,7 @@ record ResourceRoutes(
                                         .getFirst())
                         : questions.work(() -> toBestHost(now, vm, move));
         boolean isAccepted = wanted.acceptOutages() || wanted.how() == Manner.RELOCATE;
-        changes.make(call, request, Outages.accepted(isAccepted));
+        changes.submit(call, request, Outages.accepted(isAccepted));
         return new Accepted(RESOURCE + vm);
     }
 
@@ -128,7 +128,7 @@ record ResourceRoutes(
                         summary,
                         call -> {
                             String id = startable(call);
-                            changes.make(call, request.apply(id), unlessRefused(call));
+                            changes.submit(call, request.apply(id), unlessRefused(call));
                             return new Accepted(RESOURCE + id);
                         })
                 .with(ACCEPT);
@@ -140,13 +140,13 @@ record ResourceRoutes(
 
     private String startable(ApiRequest call) {
         List<String> known = NameLookup.startable(feed.latest().document());
-        return NameValidator.name(404, "resource", call.part("id"), known);
+        return NameValidator.name(404, "resource", call.pathParameter("id"), known);
     }
 
     private ApiResponse cleanUp(ApiRequest call) {
         boolean isReleased =
-                ResourceRelease.resources(cluster.document()).contains(call.part("id"));
-        String id = isReleased ? call.part("id") : startable(call);
+                ResourceRelease.resources(cluster.document()).contains(call.pathParameter("id"));
+        String id = isReleased ? call.pathParameter("id") : startable(call);
         if (call.query(ACCEPT).filter("true"::equals).isEmpty())
             CleanUpRisk.of(feed.present(), id)
                     .ifPresent(risk -> {
@@ -160,11 +160,11 @@ record ResourceRoutes(
 
     // ---- Pins.
 
-    private ApiResponse wish(ApiRequest call, NewPin wanted) throws InterruptedException {
+    private ApiResponse pin(ApiRequest call, NewPin wanted) throws InterruptedException {
         Element document = feed.latest().document();
-        String vm = movable(404, document, call.part("vm"));
+        String vm = movable(404, document, call.pathParameter("vm"));
         NodeName host = NameValidator.hosts(document, List.of(wanted.host())).getFirst();
-        changes.make(
+        changes.submit(
                 call,
                 switch (wanted.kind()) {
                     case PIN -> new PinResource(vm, host, wanted.until());
@@ -174,9 +174,9 @@ record ResourceRoutes(
         return new Accepted(RESOURCE + vm);
     }
 
-    private ApiResponse endWishes(ApiRequest call) throws InterruptedException {
-        String vm = movable(404, feed.latest().document(), call.part("vm"));
-        changes.make(call, new UnpinResource(vm), unlessRefused(call));
+    private ApiResponse unpin(ApiRequest call) throws InterruptedException {
+        String vm = movable(404, feed.latest().document(), call.pathParameter("vm"));
+        changes.submit(call, new UnpinResource(vm), unlessRefused(call));
         return new Accepted(RESOURCE + vm);
     }
 }

@@ -56,7 +56,7 @@ public record Route(
     }
 
     @FunctionalInterface
-    interface Question<A extends Record> {
+    interface QueryHandler<A extends Record> {
         Data<A> answer(ApiRequest call) throws InterruptedException;
     }
 
@@ -77,7 +77,7 @@ public record Route(
     private static final Content NOTHING = new Content.Nothing();
 
     static <A extends Record> Route get(
-            String path, Class<A> gives, String summary, Question<A> handler) {
+            String path, Class<A> gives, String summary, QueryHandler<A> handler) {
         return new Route(
                 Verb.GET,
                 path,

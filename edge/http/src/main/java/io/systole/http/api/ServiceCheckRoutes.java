@@ -39,8 +39,8 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
 
     private ApiResponse make(ApiRequest call, Optional<String> spec, Optional<Long> timeout)
             throws InterruptedException {
-        CheckService request = request(404, feed.latest(), call.part("vm"), spec, timeout);
-        changes.make(call, request, Outages.accepted(call.isSet(ACCEPT)));
+        CheckService request = request(404, feed.latest(), call.pathParameter("vm"), spec, timeout);
+        changes.submit(call, request, Outages.accepted(call.isSet(ACCEPT)));
         return new Accepted("/v1/resources/" + request.resource());
     }
 
@@ -52,18 +52,17 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
             Optional<String> spec,
             Optional<Long> seconds) {
         NameValidator.name(
-                status,
-                "VM",
-                vm,
-                now.status().machines().stream().map(PlacedResource::id).toList());
+                status, "VM", vm, now.status().vms().stream().map(PlacedResource::id).toList());
         Optional<String> mistake =
-                spec.flatMap(ServiceCheck::mistake)
-                        .or(() -> seconds.map(Duration::ofSeconds).flatMap(ServiceCheck::mistake));
+                spec.flatMap(ServiceCheck::validationError)
+                        .or(() ->
+                                seconds.map(Duration::ofSeconds)
+                                        .flatMap(ServiceCheck::validationError));
         if (mistake.isPresent()) throw Refusal.of(422, "No such check", mistake.get());
         Duration timeout =
                 seconds.map(Duration::ofSeconds)
                         .or(() -> ServiceCheck.of(now.document(), vm).map(ServiceCheck::timeout))
-                        .orElse(ServiceCheck.USUAL_TIMEOUT);
+                        .orElse(ServiceCheck.DEFAULT_TIMEOUT);
         return new CheckService(vm, spec.map(it -> new ServiceCheck(it, timeout)));
     }
 }

@@ -34,7 +34,10 @@ final class StateRoutes {
                         "/v1/resources/{id}",
                         PlacedResource.class,
                         "The state of a resource",
-                        call -> Data.of(resource(feed.latest().status(), call.part("id")))),
+                        call ->
+                                Data.of(
+                                        resource(
+                                                feed.latest().status(), call.pathParameter("id")))),
                 Route.get(
                         "/v1/quorum",
                         Quorum.class,

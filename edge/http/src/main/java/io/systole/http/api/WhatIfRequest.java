@@ -74,10 +74,10 @@ public record WhatIfRequest(
         if (!maintain.isEmpty())
             return RunPlan.of(cluster, NameValidator.hosts(cluster.document(), maintain), false)
                     .report(cluster);
-        return PlanReport.of(cluster, supposition(now, restore));
+        return PlanReport.of(cluster, toWhatIf(now, restore));
     }
 
-    private WhatIf supposition(FeedSnapshot now, Function<String, Request> restore) {
+    private WhatIf toWhatIf(FeedSnapshot now, Function<String, Request> restore) {
         Element document = now.document();
         var requests = new ArrayList<>(rollback.map(restore).stream().toList());
         for (DependencyChange it : depend)

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 public record LocalServer(Path socket) {
     public static final Path USUAL_SOCKET = Path.of("/run/systole/api.sock");
 
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private static final Pattern CONTENT_LENGTH =
             Pattern.compile("(?i)\\nContent-Length: (\\d{1,18})");
@@ -53,7 +53,7 @@ public record LocalServer(Path socket) {
         return get(
                 "/v1/journal?from=%s&until=%s&%s"
                         .formatted(from, until, RemoteCluster.query(Disclosure.SHOWN)),
-                PATIENCE_SECONDS);
+                TIMEOUT_SECONDS);
     }
 
     private byte[] get(String path, long seconds) throws IOException {

@@ -59,11 +59,11 @@ public record OutputRequest(Query query, boolean isJson, Display display, AnsiCo
             var display =
                     new Display(
                             Math.max(
-                                    Display.LEAST_WIDTH,
+                                    Display.MIN_WIDTH,
                                     parameters
                                             .apply("width")
                                             .map(Integer::valueOf)
-                                            .orElse(Display.USUAL_WIDTH)),
+                                            .orElse(Display.DEFAULT_WIDTH)),
                             parameters
                                     .apply("tool")
                                     .map(it -> Tool.valueOf(it.toUpperCase(Locale.ROOT)))

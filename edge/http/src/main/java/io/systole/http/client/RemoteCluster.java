@@ -55,7 +55,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     /// @param taken when that was, by the clock of this process
     private record Reading(Element document, Instant time, long taken) {}
 
-    private final RemoteLeftovers troubles = new RemoteLeftovers();
+    private final RemoteLeftovers leftovers = new RemoteLeftovers();
     private final RemoteServer server;
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
     private final Thread listening = Thread.ofVirtual().unstarted(this::listen);
@@ -372,7 +372,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     @Override
     public List<LeftoverDomain> leftoverDomains() {
-        return troubles.of(server);
+        return leftovers.of(server);
     }
 
     @Override

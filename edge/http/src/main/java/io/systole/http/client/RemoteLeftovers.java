@@ -8,18 +8,18 @@ import java.util.List;
 final class RemoteLeftovers {
     private static final long PAUSE = Duration.ofSeconds(5).toNanos();
 
-    private List<LeftoverDomain> troubles = List.of();
+    private List<LeftoverDomain> leftovers = List.of();
     private long askedAt = System.nanoTime() - PAUSE;
 
     synchronized List<LeftoverDomain> of(RemoteServer server) {
         record State(List<LeftoverDomain> troubles) {}
-        if (System.nanoTime() - askedAt < PAUSE) return troubles;
+        if (System.nanoTime() - askedAt < PAUSE) return leftovers;
         try {
-            troubles = server.get("/v1/state", State.class).troubles();
+            leftovers = server.get("/v1/state", State.class).troubles();
         } catch (RemoteException failure) {
             // Keep the last list, so that a waiting command outlasts a restart of the server.
         }
         askedAt = System.nanoTime();
-        return troubles;
+        return leftovers;
     }
 }

@@ -3,7 +3,7 @@ package io.systole.http.feed;
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.edit.ConfigurationDifference;
-import io.systole.control.history.ClusterEvents;
+import io.systole.control.history.ClusterEventFinder;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
 import io.systole.control.report.TaskFailure;
@@ -46,10 +46,10 @@ public final class ClusterFeed implements AutoCloseable {
     private final InstantSource time;
     private final Function<Optional<Policy>, Policy> policy;
     private final String name;
-    private final PendingCibs inbox = new PendingCibs();
+    private final PendingCibs pendingCibs = new PendingCibs();
     private final EventLog events;
     private final DecisionWatch decisions;
-    private final ClusterEvents messages;
+    private final ClusterEventFinder messages;
     private Reported<List<PastFencing>> fencings;
     private final Thread thread;
     private volatile FeedSnapshot latest;
@@ -68,11 +68,11 @@ public final class ClusterFeed implements AutoCloseable {
         this.cluster = cluster;
         this.time = time;
         this.policy = policy;
-        cluster.watch(document -> inbox.add(document, time.instant()));
-        latest = LargeStackThread.call(() -> picture(cluster.document()));
+        cluster.watch(document -> pendingCibs.add(document, time.instant()));
+        latest = LargeStackThread.call(() -> computeSnapshot(cluster.document()));
         newest = latest.document();
         events = new EventLog(latest.index());
-        messages = new ClusterEvents(latest.document(), time.instant());
+        messages = new ClusterEventFinder(latest.document(), time.instant());
         decisions = new DecisionWatch(new Arrival(latest.document(), latest.status().at()));
         fencings = cluster.fencings();
         thread = LargeStackThread.of("feed", this::run);
@@ -137,8 +137,8 @@ public final class ClusterFeed implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                List<Arrival> arrivals = inbox.take(TICK);
-                if (arrivals.isEmpty() && !isOutdated(latest.view()) && !hasOtherTroubles())
+                List<Arrival> arrivals = pendingCibs.take(TICK);
+                if (arrivals.isEmpty() && !isOutdated(latest.view()) && !haveLeftoversChanged())
                     publishProgress();
                 else {
                     worked = update(arrivals);
@@ -151,7 +151,7 @@ public final class ClusterFeed implements AutoCloseable {
     }
 
     /// Whether the leftover domains have changed, which happens without a change of the CIB.
-    private boolean hasOtherTroubles() {
+    private boolean haveLeftoversChanged() {
         return !cluster.leftoverDomains().equals(latest.status().troubles());
     }
 
@@ -190,7 +190,7 @@ public final class ClusterFeed implements AutoCloseable {
     private void publish(FeedSnapshot before, List<Arrival> arrivals) {
         if (!arrivals.isEmpty()) newest = arrivals.getLast().document();
         Element document = newest;
-        FeedSnapshot now = picture(document);
+        FeedSnapshot now = computeSnapshot(document);
         var changes = StatusChanges.between(before.status(), now.status());
         changes.addAll(decisions.after(arrivals, now.view().isSettled()));
         if (isAnyLost(before) || isAnyLost(now)) changes.addAll(newFencings());
@@ -222,7 +222,7 @@ public final class ClusterFeed implements AutoCloseable {
                 .toList();
     }
 
-    private FeedSnapshot picture(Element document) {
+    private FeedSnapshot computeSnapshot(Element document) {
         var snapshot = new Snapshot(document, time.instant(), policy, cluster.reports());
         var view = ClusterView.of(snapshot);
         return FeedSnapshot.of(

@@ -25,12 +25,12 @@ public final class Schemas {
     }
 
     /// Returns a reference to the schema of a request body, in which lists, maps and booleans are optional, too.
-    public Map<String, Object> taken(Class<?> type) {
+    public Map<String, Object> requestSchema(Class<?> type) {
         return reference(type, Schemas::mayBeMissing);
     }
 
     /// Returns a reference to the schema of a response body.
-    public Map<String, Object> given(Class<?> type) {
+    public Map<String, Object> responseSchema(Class<?> type) {
         return reference(type, Schemas::isOptional);
     }
 

@@ -72,7 +72,7 @@ public final class InputArchive {
                     var out =
                             new BufferedWriter(
                                     new OutputStreamWriter(
-                                            Bzip2.packing(file, SMALL_BLOCKS), UTF_8))) {
+                                            Bzip2.compressing(file, SMALL_BLOCKS), UTF_8))) {
                 String seconds = Long.toString(now.getEpochSecond());
                 CibWriter.write(document.with("execution-date", seconds), out);
             }

@@ -57,7 +57,7 @@ public final class CopyRepairer {
 
     private Map<String, DefinitionNotes> notes = Map.of();
     private @Nullable Element configuration;
-    private Instant lookedAt = Instant.EPOCH;
+    private Instant scannedAt = Instant.EPOCH;
     private List<CopyReport> lastReports = List.of();
     private String error = "";
     private volatile List<PrecheckResult> findings = List.of();
@@ -90,8 +90,8 @@ public final class CopyRepairer {
         Map<String, DefinitionNotes> before = notes;
         if (present != configuration) notes = DefinitionNotes.all(document);
         configuration = present;
-        if (notes.equals(before) && isWithin(INTERVAL, lookedAt)) return;
-        lookedAt = clock.instant();
+        if (notes.equals(before) && isWithin(INTERVAL, scannedAt)) return;
+        scannedAt = clock.instant();
         try {
             repair();
             status.succeeded();

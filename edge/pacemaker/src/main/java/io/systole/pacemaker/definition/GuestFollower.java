@@ -52,7 +52,7 @@ public final class GuestFollower {
     private final Consumer<String> log;
     private final GuestTracker tracker = new GuestTracker();
 
-    private @Nullable Element examined;
+    private @Nullable Element settledCib;
     private List<String> running = List.of();
     private List<String> lastAnswer = List.of();
     private Optional<Instant> failingSince = Optional.empty();
@@ -87,11 +87,11 @@ public final class GuestFollower {
         Instant now = clock.instant();
         if (now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED))) return;
         try {
-            look();
+            poll();
             failingSince = Optional.empty();
             status.succeeded();
         } catch (IOException failure) {
-            examined = null;
+            settledCib = null;
             failingSince = failingSince.or(() -> Optional.of(now));
             if (now.isBefore(failingSince.get().plus(TOLERATED))) return;
             nextAttempt = now.plusSeconds(5);
@@ -103,9 +103,9 @@ public final class GuestFollower {
         }
     }
 
-    private void look() throws IOException {
+    private void poll() throws IOException {
         Element document = cluster.document();
-        boolean isKnown = document == examined;
+        boolean isKnown = document == settledCib;
         if (!isKnown) running = writer.isOnline(document) ? mayBeLibvirtVms(document) : List.of();
         List<String> answer =
                 running.isEmpty() ? List.of() : writer.ask("guests", running.stream());
@@ -135,7 +135,7 @@ public final class GuestFollower {
         // The other hosts' copies may become equal without a change of the CIB.
         boolean isSettled =
                 verdicts.values().stream().allMatch(it -> it.notes().outdatedDisks().isEmpty());
-        examined = isSettled ? document : null;
+        settledCib = isSettled ? document : null;
         lastAnswer = answer;
     }
 

@@ -78,7 +78,7 @@ final class NoteWriter {
                 throw new IOException("the cluster has no quorum");
             if (!(cluster.change(document, changed) instanceof ClusterReply.Refused(var reason)))
                 return;
-            if (attempt == ATTEMPTS || CibValues.isSame(document, cluster.document()))
+            if (attempt == ATTEMPTS || CibValues.hasSameConfiguration(document, cluster.document()))
                 throw new IOException(reason);
         }
     }

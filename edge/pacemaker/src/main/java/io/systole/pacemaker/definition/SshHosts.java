@@ -50,7 +50,7 @@ public final class SshHosts implements DomainHosts {
     }
 
     @Override
-    public List<Reply> ask(NodeName host, List<Call> calls) {
+    public List<Reply> execute(NodeName host, List<Call> calls) {
         if (calls.isEmpty()) return List.of();
         var replies = new ArrayList<Reply>();
         var errors = new ArrayList<String>();

@@ -17,7 +17,7 @@ final class FactAttribute {
     private static final int MAX_LENGTH = 100_000;
 
     /// How long a new value may take to appear in the CIB.
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
     private final PacemakerTools tools;
     private Optional<String> written = Optional.empty();
@@ -36,7 +36,7 @@ final class FactAttribute {
             value = HostFact.format(facts.subList(0, count));
         }
         boolean isKnown = value.equals(written.orElse(inCib));
-        boolean isOnItsWay = Duration.between(writtenAt, now).abs().compareTo(PATIENCE) < 0;
+        boolean isOnItsWay = Duration.between(writtenAt, now).abs().compareTo(WRITE_TIMEOUT) < 0;
         if (isKnown && (value.equals(inCib) || isOnItsWay)) return;
         // The death of a controller erases the attribute from the CIB alone, and attrd ignores a
         // value that it has.

@@ -46,10 +46,10 @@ public final class FactReporter {
     private final Consumer<String> log;
     private final DefectFinder defects;
     private final StrayFinder strays;
-    private final PollSchedule checks = new PollSchedule(Duration.ofSeconds(2));
-    private final PollSchedule looks = new PollSchedule(Duration.ZERO);
+    private final PollSchedule fileSchedule = new PollSchedule(Duration.ofSeconds(2));
+    private final PollSchedule domainSchedule = new PollSchedule(Duration.ZERO);
     private Element seen = Element.of("cib");
-    private Set<String> incidents = Set.of();
+    private Set<String> triggers = Set.of();
     private Set<String> domains = Set.of();
     private List<HostFact> logged = List.of();
     private boolean isChecked;
@@ -78,8 +78,8 @@ public final class FactReporter {
     // ---- Files.
 
     public synchronized boolean isCheckDue(Snapshot now) {
-        noticeIncidents(now);
-        return checks.takeTurn(now.now());
+        noticeTriggers(now);
+        return fileSchedule.takeTurn(now.now());
     }
 
     /// Takes the results of a precheck of the files, and publishes the facts.
@@ -93,10 +93,10 @@ public final class FactReporter {
             Map<NodeName, List<PrecheckResult>> results) {
         Snapshot now = cluster.get();
         var former = defects.names();
-        defects.look(vms, results, domains);
-        checks.looked(before.now(), now.now());
-        if (!defects.defects().isEmpty()) checks.alert(now.now());
-        if (!former.equals(defects.names())) looks.alert(now.now());
+        defects.update(vms, results, domains);
+        fileSchedule.polled(before.now(), now.now());
+        if (!defects.defects().isEmpty()) fileSchedule.alert(now.now());
+        if (!former.equals(defects.names())) domainSchedule.alert(now.now());
         isChecked = true;
         // Under the policy `pacemaker`, publishing defects would only abort transitions.
         usesDefects = !defects.defects().isEmpty() && before.policy() == Policy.CONTINUITY;
@@ -120,22 +120,22 @@ public final class FactReporter {
 
     private synchronized Optional<Map<Guest, GuestName>> namesIfDue(Snapshot now) {
         if (!isChecked || !CibValues.isOnline(now.document(), host)) return Optional.empty();
-        noticeIncidents(now);
-        return Optional.of(defects.names()).filter(_ -> looks.takeTurn(now.now()));
+        noticeTriggers(now);
+        return Optional.of(defects.names()).filter(_ -> domainSchedule.takeTurn(now.now()));
     }
 
-    private void noticeIncidents(Snapshot now) {
+    private void noticeTriggers(Snapshot now) {
         if (now.document() == seen || defects.names().isEmpty()) return;
         seen = now.document();
         Set<String> present = RescanTriggers.in(seen, host);
-        if (!incidents.containsAll(present)) {
-            checks.request();
-            looks.request();
+        if (!triggers.containsAll(present)) {
+            fileSchedule.request();
+            domainSchedule.request();
             // A guest that arrives may be hidden at once.
             if (defects.names().values().stream().anyMatch(GuestName::isHidden))
-                looks.alert(now.now());
+                domainSchedule.alert(now.now());
         }
-        incidents = present;
+        triggers = present;
     }
 
     private synchronized void listed(
@@ -143,16 +143,16 @@ public final class FactReporter {
         Snapshot now = cluster.get();
         var byVm = new LinkedHashMap<String, GuestName>();
         names.forEach((guest, name) -> byVm.put(guest.resource(), name));
-        strays.look(now, byVm, found);
+        strays.update(now, byVm, found);
         domains = found.keySet();
         listFailure = Optional.empty();
-        looked(before, now);
+        finishPoll(before, now);
     }
 
     /// One failure may be a restart of libvirt.
     private synchronized void failed(Snapshot before, String cause) {
         Snapshot now = cluster.get();
-        if (listFailure.isEmpty()) looks.alert(now.now());
+        if (listFailure.isEmpty()) domainSchedule.alert(now.now());
         else {
             strays.forget();
             status.failed(
@@ -161,12 +161,13 @@ public final class FactReporter {
                     "Check `virsh --readonly list` as the user hacluster, or `xl list` and systole-xen.socket.");
         }
         listFailure = Optional.of(cause);
-        looked(before, now);
+        finishPoll(before, now);
     }
 
-    private void looked(Snapshot before, Snapshot now) {
-        looks.looked(before.now(), now.now());
-        if (strays.awaitsConfirmation() || !strays.reports().isEmpty()) looks.alert(now.now());
+    private void finishPoll(Snapshot before, Snapshot now) {
+        domainSchedule.polled(before.now(), now.now());
+        if (strays.awaitsConfirmation() || !strays.reports().isEmpty())
+            domainSchedule.alert(now.now());
         publish(now);
     }
 

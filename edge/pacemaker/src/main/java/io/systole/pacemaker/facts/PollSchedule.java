@@ -6,15 +6,15 @@ import java.time.Instant;
 /// Decides when this host's domains or files are polled next: at once on request, often for a while after an alert, otherwise
 /// every 30 s.
 final class PollSchedule {
-    private static final Duration AT_REST = Duration.ofSeconds(30);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(30);
     private static final Duration ALERT = Duration.ofSeconds(20);
 
     /// The pause is at least this many times as long as the last poll, to spare a slow host.
-    private static final int RESTRAINT = 4;
+    private static final int PAUSE_FACTOR = 4;
 
     private final Duration whileAlert;
     private Instant alerted = Instant.EPOCH;
-    private Instant looked = Instant.EPOCH;
+    private Instant polled = Instant.EPOCH;
     private boolean isRequested;
     private Duration took = Duration.ZERO;
 
@@ -33,18 +33,18 @@ final class PollSchedule {
     /// Returns whether a poll is due, and if so consumes the request. A later request causes another poll.
     boolean takeTurn(Instant now) {
         // The clock may have been set back.
-        Duration since = Duration.between(looked, now).abs();
+        Duration since = Duration.between(polled, now).abs();
         boolean isAlert = Duration.between(alerted, now).abs().compareTo(ALERT) < 0;
         boolean isWanted = isRequested || (isAlert && since.compareTo(whileAlert) >= 0);
         boolean isDue =
-                since.compareTo(AT_REST) >= 0
-                        || (isWanted && since.compareTo(took.multipliedBy(RESTRAINT)) >= 0);
+                since.compareTo(IDLE_INTERVAL) >= 0
+                        || (isWanted && since.compareTo(took.multipliedBy(PAUSE_FACTOR)) >= 0);
         if (isDue) isRequested = false;
         return isDue;
     }
 
-    void looked(Instant began, Instant ended) {
-        looked = ended;
+    void polled(Instant began, Instant ended) {
+        polled = ended;
         took = Duration.between(began, ended);
     }
 }

@@ -89,7 +89,7 @@ public final class HandoverForecaster {
         var version = cluster.installedVersion().orElseGet(() -> CibReader.pacemakerOf(document));
         try {
             return Plan.of(
-                    Scheduler.scheduleLive(CibReader.understand(document, version), now, policy));
+                    Scheduler.scheduleLive(CibReader.fromTree(document, version), now, policy));
         } catch (RuntimeException | StackOverflowError bug) {
             throw new ToolException(
                     Reason.FAILED,

@@ -68,7 +68,7 @@ record CopyExchange(
                         List.of(
                                 new Call(Verb.READ_COPY, ConfiguredVms.file(vm)),
                                 new Call(Verb.LOCATE, ConfiguredVms.file(vm))));
-            var replies = hosts.ask(source, calls).iterator();
+            var replies = hosts.execute(source, calls).iterator();
             var writes = new LinkedHashMap<Guest, Call>();
             for (Guest vm : open) {
                 Reply reply = replies.next();
@@ -82,7 +82,7 @@ record CopyExchange(
                                         && own.map(it::supersedes).orElse(true))
                         .ifPresent(it -> writes.put(vm, it.write(ConfiguredVms.file(vm), own)));
             }
-            for (Reply it : hosts.ask(cluster.host, List.copyOf(writes.values())))
+            for (Reply it : hosts.execute(cluster.host, List.copyOf(writes.values())))
                 if (!it.isOk()) errors.add(it.text().strip());
             open.removeAll(writes.keySet());
         }
@@ -124,7 +124,7 @@ record CopyExchange(
                         ? base.copy()
                         : DefinitionCopy.next(text, base.copy().versions().stream());
         Reply written =
-                hosts.ask(cluster.host, List.of(next.write(file, Optional.of(base.copy()))))
+                hosts.execute(cluster.host, List.of(next.write(file, Optional.of(base.copy()))))
                         .getFirst();
         if (!written.isOk()) throw new IOException(written.text().strip());
         var lacking = new ArrayList<>(isShared(vm) ? List.of() : cluster.hosts);
@@ -144,10 +144,10 @@ record CopyExchange(
 
     private boolean push(DefinitionCopy next, String file, NodeName host) {
         return DefinitionCopy.of(
-                        hosts.ask(host, List.of(new Call(Verb.READ_COPY, file))).getFirst())
+                        hosts.execute(host, List.of(new Call(Verb.READ_COPY, file))).getFirst())
                 .filter(next::supersedes)
                 .filter(former ->
-                        hosts.ask(host, List.of(next.write(file, Optional.of(former))))
+                        hosts.execute(host, List.of(next.write(file, Optional.of(former))))
                                 .getFirst()
                                 .isOk())
                 .isPresent();

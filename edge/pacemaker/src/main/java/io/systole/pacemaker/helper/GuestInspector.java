@@ -72,7 +72,7 @@ final class GuestInspector {
         var lines = new ArrayList<String>();
         for (var hypervisor : byUri.entrySet())
             for (RunningDomain domain :
-                    guests.look(hypervisor.getKey(), hypervisor.getValue().keySet()).values()) {
+                    guests.running(hypervisor.getKey(), hypervisor.getValue().keySet()).values()) {
                 Guest vm = Objects.requireNonNull(hypervisor.getValue().get(domain.xml().name()));
                 if (!domain.isInTransit())
                     lines.addAll(inspect(vm, Objects.requireNonNull(copies.get(vm)), domain));

@@ -69,7 +69,7 @@ final class LibvirtGuests {
     }
 
     /// Returns those of the named domains that run, by name.
-    Map<String, RunningDomain> look(String uri, Collection<String> names) throws IOException {
+    Map<String, RunningDomain> running(String uri, Collection<String> names) throws IOException {
         if (!uri.matches("(qemu|xen)(\\+unix)?:///(system)?")) return Map.of();
         var directory = LibvirtRunDirectory.of(root, uri);
         var running = new LinkedHashMap<String, RunningDomain>();

@@ -52,7 +52,7 @@ public record StateFiles(Definition domain, StateCopy copy) {
         Files.createDirectories(Path.of(copy.directory()), rights("rwx------"));
         var guests = new LibvirtGuests(programs, Path.of("/"));
         var guest =
-                guests.look(definition.hypervisor(), List.of(definition.name()))
+                guests.running(definition.hypervisor(), List.of(definition.name()))
                         .get(definition.name());
         if (guest == null || guest.isInTransit()) {
             new StateFiles(definition, copy).save(false);

@@ -17,7 +17,7 @@ record Frame(Instant at, CibVersion version, boolean isWhole, byte[] compressed)
     /// The size of the length and checksum fields, which cover only the bytes after them.
     private static final int START = 4 + 4;
 
-    private static final int FACTS = 8 + 3 * 8 + 1;
+    private static final int METADATA_SIZE = 8 + 3 * 8 + 1;
 
     /// Returns the frames of a file, up to the first truncated or damaged one.
     static List<Frame> all(byte[] file) {
@@ -28,21 +28,22 @@ record Frame(Instant at, CibVersion version, boolean isWhole, byte[] compressed)
     }
 
     private static Optional<Frame> read(ByteBuffer file) {
-        if (file.remaining() < START + FACTS) return Optional.empty();
+        if (file.remaining() < START + METADATA_SIZE) return Optional.empty();
         int length = file.getInt();
         int checksum = file.getInt();
-        if (length < FACTS || length > file.remaining() || checksum != checksum(file, length))
-            return Optional.empty();
+        if (length < METADATA_SIZE
+                || length > file.remaining()
+                || checksum != checksum(file, length)) return Optional.empty();
         var at = Instant.ofEpochMilli(file.getLong());
         var version = new CibVersion(file.getLong(), file.getLong(), file.getLong());
         boolean isWhole = file.get() == 1;
-        byte[] compressed = new byte[length - FACTS];
+        byte[] compressed = new byte[length - METADATA_SIZE];
         file.get(compressed);
         return Optional.of(new Frame(at, version, isWhole, compressed));
     }
 
     ByteBuffer bytes() {
-        int length = FACTS + compressed.length;
+        int length = METADATA_SIZE + compressed.length;
         var bytes = ByteBuffer.allocate(START + length);
         bytes.position(START)
                 .putLong(at.toEpochMilli())

@@ -28,7 +28,7 @@ public final class Journal implements AutoCloseable {
     /// Where `systoled` keeps the journal of this host.
     public static final Path DEFAULT_DIRECTORY = Path.of("/var/lib/systole/journal");
 
-    public static final Period USUALLY_KEPT = Period.ofDays(90);
+    public static final Period DEFAULT_RETENTION = Period.ofDays(90);
 
     /// CIBs contain passwords.
     private static final Set<PosixFilePermission> PRIVATE =
@@ -36,7 +36,7 @@ public final class Journal implements AutoCloseable {
 
     private final JournalFiles files;
     private final Period kept;
-    private final JournalCompressor packing = new JournalCompressor();
+    private final JournalCompressor compressor = new JournalCompressor();
     private Instant tomorrow = Instant.MIN;
     private CibVersion latest = new CibVersion(0, 0, 0);
     private @Nullable FileChannel file;
@@ -62,7 +62,7 @@ public final class Journal implements AutoCloseable {
         if (open == null || !continuesFile) open = begin(at);
         boolean isWhole = !continuesFile || !fits;
         Element written = isWhole ? update.document() : update.patch().orElseThrow().diff();
-        byte[] compressed = packing.pack(CibWriter.write(written), isWhole);
+        byte[] compressed = compressor.compress(CibWriter.write(written), isWhole);
         ByteBuffer bytes = new Frame(at, update.version(), isWhole, compressed).bytes();
         try {
             while (bytes.hasRemaining()) open.write(bytes);
@@ -97,7 +97,7 @@ public final class Journal implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        packing.close();
+        compressor.close();
         endFile();
     }
 }

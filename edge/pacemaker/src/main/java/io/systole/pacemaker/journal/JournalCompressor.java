@@ -14,7 +14,7 @@ final class JournalCompressor implements AutoCloseable {
     private final byte[] buffer = new byte[16 * 1024];
 
     /// @param isFirst whether to restart the stream
-    byte[] pack(String text, boolean isFirst) {
+    byte[] compress(String text, boolean isFirst) {
         if (isFirst) deflater.reset();
         deflater.setInput(text.getBytes(UTF_8));
         var compressed = new ByteArrayOutputStream();
@@ -27,7 +27,7 @@ final class JournalCompressor implements AutoCloseable {
     }
 
     /// Frames must be decompressed in the order in which they were compressed.
-    String unpack(byte[] compressed, boolean isFirst) throws DataFormatException {
+    String decompress(byte[] compressed, boolean isFirst) throws DataFormatException {
         if (isFirst) inflater.reset();
         inflater.setInput(compressed);
         var text = new ByteArrayOutputStream();

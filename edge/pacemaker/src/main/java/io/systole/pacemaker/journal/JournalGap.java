@@ -21,7 +21,7 @@ import java.util.Optional;
 public record JournalGap(Instant from, CibVersion before, Instant until, CibVersion after) {
     /// The tolerated clock skew between hosts. This close to the ends of a gap, only its version shows whether an entry belongs
     /// in it.
-    private static final Duration DIFFERENCE = Duration.ofMinutes(1);
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     static Optional<JournalGap> between(Frame before, Frame after) {
         return !after.isWhole() || after.version().follows(before.version())
@@ -32,19 +32,19 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
 
     /// Returns the start of the period to request from another host.
     public Instant earliest() {
-        return from.minus(DIFFERENCE);
+        return from.minus(CLOCK_SKEW);
     }
 
     public Instant latest() {
-        return until.plus(DIFFERENCE);
+        return until.plus(CLOCK_SKEW);
     }
 
     private boolean contains(JournalEntry entry) {
         CibVersion version = entry.update().version();
         boolean isAfterBegin =
-                entry.at().isAfter(from.plus(DIFFERENCE)) || version.compareTo(before) > 0;
+                entry.at().isAfter(from.plus(CLOCK_SKEW)) || version.compareTo(before) > 0;
         boolean isBeforeEnd =
-                entry.at().isBefore(until.minus(DIFFERENCE)) || version.compareTo(after) < 0;
+                entry.at().isBefore(until.minus(CLOCK_SKEW)) || version.compareTo(after) < 0;
         return isAfterBegin && isBeforeEnd;
     }
 

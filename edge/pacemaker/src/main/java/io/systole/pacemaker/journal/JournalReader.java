@@ -107,7 +107,7 @@ public final class JournalReader implements PastCibs {
                                         entry.at(),
                                         entry.update().version(),
                                         true,
-                                        compressor.pack(text, true))
+                                        compressor.compress(text, true))
                                 .bytes()
                                 .array());
             }
@@ -138,7 +138,7 @@ public final class JournalReader implements PastCibs {
             Optional<Element> document = Optional.empty();
             for (Frame frame : frames) {
                 Element written =
-                        parsed(compressor.unpack(frame.compressed(), frame.isWhole()), file);
+                        parsed(compressor.decompress(frame.compressed(), frame.isWhole()), file);
                 Optional<CibUpdate> update =
                         frame.isWhole()
                                 ? Optional.of(new CibUpdate(written, Optional.empty()))

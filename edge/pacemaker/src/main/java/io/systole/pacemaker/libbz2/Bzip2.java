@@ -15,27 +15,27 @@ public final class Bzip2 {
     private Bzip2() {}
 
     /// @param blockSize in 100 kB, from 1 to 9
-    public static OutputStream packing(OutputStream to, int blockSize) throws IOException {
+    public static OutputStream compressing(OutputStream to, int blockSize) throws IOException {
         return Bzip2Stream.isInstalled()
-                ? new Packing(to, blockSize)
+                ? new Compressing(to, blockSize)
                 : new BZip2CompressorOutputStream(to, blockSize);
     }
 
-    public static InputStream unpacking(byte[] compressed) throws IOException {
+    public static InputStream decompressing(byte[] compressed) throws IOException {
         return Bzip2Stream.isInstalled()
-                ? new Unpacking(compressed)
+                ? new Decompressing(compressed)
                 : new BZip2CompressorInputStream(new ByteArrayInputStream(compressed));
     }
 
-    private static final class Packing extends OutputStream {
+    private static final class Compressing extends OutputStream {
         private final ByteBuffer compressed = ByteBuffer.allocate(Bzip2Stream.PIECE);
         private final OutputStream to;
         private final Bzip2Stream stream;
         private boolean isClosed;
 
-        Packing(OutputStream to, int blockSize) throws IOException {
+        Compressing(OutputStream to, int blockSize) throws IOException {
             this.to = to;
-            this.stream = Bzip2Stream.packing(blockSize);
+            this.stream = Bzip2Stream.compressing(blockSize);
         }
 
         @Override
@@ -47,7 +47,7 @@ public final class Bzip2 {
         public void write(byte[] bytes, int from, int length) throws IOException {
             var text = ByteBuffer.wrap(bytes, from, length);
             while (text.hasRemaining()) {
-                stream.pack(text, compressed.clear());
+                stream.compress(text, compressed.clear());
                 handOn();
             }
         }
@@ -62,21 +62,21 @@ public final class Bzip2 {
             isClosed = true;
             try (to;
                     stream) {
-                while (!stream.finishPacking(compressed.clear())) handOn();
+                while (!stream.finishCompressing(compressed.clear())) handOn();
                 handOn();
             }
         }
     }
 
-    private static final class Unpacking extends InputStream {
+    private static final class Decompressing extends InputStream {
         private final ByteBuffer compressed;
         private final Bzip2Stream stream;
         private boolean hasEnded;
         private boolean isClosed;
 
-        Unpacking(byte[] compressed) throws IOException {
+        Decompressing(byte[] compressed) throws IOException {
             this.compressed = ByteBuffer.wrap(compressed);
-            this.stream = Bzip2Stream.unpacking();
+            this.stream = Bzip2Stream.decompressing();
         }
 
         @Override
@@ -90,7 +90,7 @@ public final class Bzip2 {
             var text = ByteBuffer.wrap(bytes, from, length);
             while (text.hasRemaining() && !hasEnded) {
                 int before = text.position();
-                hasEnded = stream.unpack(compressed, text);
+                hasEnded = stream.decompress(compressed, text);
                 if (!hasEnded && text.position() == before && !compressed.hasRemaining())
                     throw new IOException("it is cut off");
             }

@@ -92,29 +92,29 @@ final class Bzip2Stream implements AutoCloseable {
         return LIBRARY.isPresent();
     }
 
-    static Bzip2Stream packing(int blockSize) throws IOException {
+    static Bzip2Stream compressing(int blockSize) throws IOException {
         return new Bzip2Stream(
                 it -> (int) Functions.BEGIN_PACKING.invokeExact(it, blockSize, 0, 0),
                 Functions.END_PACKING);
     }
 
-    static Bzip2Stream unpacking() throws IOException {
+    static Bzip2Stream decompressing() throws IOException {
         return new Bzip2Stream(
                 it -> (int) Functions.BEGIN_UNPACKING.invokeExact(it, 0, 0),
                 Functions.END_UNPACKING);
     }
 
-    void pack(ByteBuffer from, ByteBuffer to) throws IOException {
+    void compress(ByteBuffer from, ByteBuffer to) throws IOException {
         step(it -> (int) Functions.PACK.invokeExact(it, RUN), from, to);
     }
 
     /// @return whether the end of the stream is reached
-    boolean finishPacking(ByteBuffer to) throws IOException {
+    boolean finishCompressing(ByteBuffer to) throws IOException {
         return step(it -> (int) Functions.PACK.invokeExact(it, FINISH), ByteBuffer.allocate(0), to);
     }
 
     /// @return whether the end of the stream is reached
-    boolean unpack(ByteBuffer from, ByteBuffer to) throws IOException {
+    boolean decompress(ByteBuffer from, ByteBuffer to) throws IOException {
         return step(it -> (int) Functions.UNPACK.invokeExact(it), from, to);
     }
 

@@ -24,7 +24,7 @@ public final class IpcConnection {
     private static final long TRY_AGAIN = -11;
 
     private final MemorySegment connection;
-    private final Queue<byte[]> leftOver = new ArrayDeque<>();
+    private final Queue<byte[]> unsentEvents = new ArrayDeque<>();
 
     IpcConnection(MemorySegment connection) {
         this.connection = connection;
@@ -41,7 +41,7 @@ public final class IpcConnection {
 
     /// Sends an event as soon as the client's buffer has room for it.
     public void sendEvent(byte[] message) {
-        leftOver.add(message);
+        unsentEvents.add(message);
         flush();
     }
 
@@ -52,9 +52,9 @@ public final class IpcConnection {
 
     /// Sends the queued events, and returns whether none is left. Those for a disconnected client are dropped.
     boolean flush() {
-        while (!leftOver.isEmpty()) {
-            if (send(SEND_EVENT, leftOver.element()) == TRY_AGAIN) return false;
-            leftOver.remove();
+        while (!unsentEvents.isEmpty()) {
+            if (send(SEND_EVENT, unsentEvents.element()) == TRY_AGAIN) return false;
+            unsentEvents.remove();
         }
         return true;
     }

@@ -106,7 +106,7 @@ public final class IpcServer {
 
     /// Serves until it is stopped or the listener throws, then closes the service and removes its files.
     public void run() {
-        loop.run(this::sendLeftOvers);
+        loop.run(this::flushEvents);
         try {
             DESTROY.invokeExact(service);
         } catch (Throwable thrown) {
@@ -127,7 +127,7 @@ public final class IpcServer {
         loop.wake();
     }
 
-    private int sendLeftOvers() {
+    private int flushEvents() {
         while (!handedOver.isEmpty()) handedOver.remove().run();
         boolean allSent = true;
         for (IpcConnection connection : connections.values()) allSent &= connection.flush();

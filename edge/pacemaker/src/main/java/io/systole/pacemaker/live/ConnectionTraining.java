@@ -16,13 +16,13 @@ import java.util.List;
 /// training run calls it, so that this code gets into the JVM's AOT cache.
 public final class ConnectionTraining {
     private static final int BUFFER_SIZE = 128 * 1024;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private ConnectionTraining() {}
 
     public static void run() throws InterruptedException {
         try {
-            var _ = Programs.ofThisHost().run(PATIENCE, List.of("true"));
+            var _ = Programs.ofThisHost().run(TIMEOUT, List.of("true"));
             echo();
         } catch (ToolException | IpcException | MalformedMessageException | LinkageError missing) {
             System.err.println(
@@ -44,7 +44,7 @@ public final class ConnectionTraining {
                     .forEach(client::send);
             var _ =
                     new MessageReader()
-                            .read(client.response(PATIENCE).orElseThrow())
+                            .read(client.response(TIMEOUT).orElseThrow())
                             .orElseThrow()
                             .text()
                             .whole();

@@ -70,7 +70,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     private final ReportedPrechecks checks = new ReportedPrechecks(tools, InstantSource.system());
 
     /// Calls the listeners. They may be slow or change the cluster, so the watch's thread does not wait for them.
-    private final ExecutorService telling =
+    private final ExecutorService listenerExecutor =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
 
     private final Consumer<CibUpdate> recorder;
@@ -111,7 +111,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     private void updated(CibUpdate update) {
         recorder.accept(update);
         latest.set(update.document());
-        telling.execute(() -> listeners.forEach(listener -> listener.accept(update.document())));
+        listenerExecutor.execute(
+                () -> listeners.forEach(listener -> listener.accept(update.document())));
     }
 
     /// Returns why the CIB may be out of date, or empty if there is no problem.
@@ -149,9 +150,9 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         guard.run();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Element now = document();
-            if (!CibValues.isSame(basis, now))
+            if (!CibValues.hasSameConfiguration(basis, now))
                 return new ClusterReply.Refused("the configuration has changed meanwhile");
-            if (CibValues.isSame(now, changed)) return ClusterReply.ACCEPTED;
+            if (CibValues.hasSameConfiguration(now, changed)) return ClusterReply.ACCEPTED;
             CibVersion own = CibVersion.of(now);
             CibVersion version = tools.versionForPatch(now);
             if (version.next().compareTo(own.next()) < 0)
@@ -164,8 +165,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
             }
             try {
                 tools.change(
-                        version.in(configurationOnly(now, now)),
-                        version.next().in(configurationOnly(now, changed)),
+                        version.applyTo(configurationOnly(now, now)),
+                        version.next().applyTo(configurationOnly(now, changed)),
                         user);
                 latest.await(it -> CibVersion.of(it).compareTo(version.next()) >= 0, ARRIVAL);
                 return ClusterReply.ACCEPTED;
@@ -255,7 +256,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         return CibValues.option(document(), "scheduling-policy")
                         .filter(it -> !it.equals("pacemaker"))
                         .isPresent()
-                && CibValues.coordinator(document())
+                && CibValues.dc(document())
                         .filter(it -> !reports().prechecks().schedulers().contains(it))
                         .isPresent();
     }
@@ -335,7 +336,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public List<LeftoverDomain> leftoverDomains() {
-        return domains.troubles(document());
+        return domains.leftovers(document());
     }
 
     @FunctionalInterface
@@ -359,6 +360,6 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     @Override
     public void close() {
         watch.close();
-        telling.shutdown();
+        listenerExecutor.shutdown();
     }
 }

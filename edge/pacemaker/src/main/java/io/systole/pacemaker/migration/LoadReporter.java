@@ -110,7 +110,8 @@ public final class LoadReporter {
         Optional<LoadReport> measured = meter.add(sample, published);
         if (measured.isEmpty()) return;
         LoadReport report = measured.get();
-        if (published.stream().noneMatch(it -> it.host().equals(host) && it.standsFor(report)))
+        if (published.stream()
+                .noneMatch(it -> it.host().equals(host) && it.canSubstituteFor(report)))
             tools.setPrivateAttribute(LoadReport.TYPE.attribute(), report.format());
         hasReported = true;
     }

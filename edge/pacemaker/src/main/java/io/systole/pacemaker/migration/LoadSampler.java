@@ -57,7 +57,7 @@ final class LoadSampler {
         var libvirt = new TreeMap<String, Map<String, String>>();
         var xen = new TreeMap<String, String>();
         var guessed = new TreeMap<String, Name.Guessed>();
-        for (String vm : cluster.observe().configured().machines()) {
+        for (String vm : cluster.observe().configured().vms()) {
             Map<String, String> parameters = cluster.observe().parameters(vm, host);
             if (parameters.containsKey("xmfile")) xen.put(GuestNames.of(vm, parameters), vm);
             else if (parameters.containsKey("config")) {

@@ -20,7 +20,7 @@ public final class LocalHypervisor implements Hypervisor {
     public static final RootHelper HELPER = RootHelper.at("/run/systole-helper.sock");
 
     /// The timeout of a query: one guest in its final pause must not hold up the others.
-    private static final Duration PATIENCE = Duration.ofMillis(700);
+    private static final Duration QUERY_TIMEOUT = Duration.ofMillis(700);
 
     private final Libvirt libvirt;
     private final RootHelper helper;
@@ -48,7 +48,9 @@ public final class LocalHypervisor implements Hypervisor {
                                 CompletableFuture.supplyAsync(
                                         () -> libvirt.job(guest), Thread::startVirtualThread));
         Job late = new Unknown(Libvirt.NO_ANSWER);
-        query.copy().completeOnTimeout(late, PATIENCE.toMillis(), TimeUnit.MILLISECONDS).join();
+        query.copy()
+                .completeOnTimeout(late, QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
         if (!query.isDone()) return late;
         slowQueries.remove(guest.resource(), query);
         return query.join();

@@ -98,8 +98,8 @@ public final class PrecheckRunner {
     private Subjects reported = subjects;
     private List<PrecheckResult> reportedFiles = List.of();
     private List<PrecheckResult> reportedFindings = List.of();
-    private @Nullable Element examined;
-    private Instant examinedAt = Instant.EPOCH;
+    private @Nullable Element subjectsCib;
+    private Instant subjectsAt = Instant.EPOCH;
     private Optional<PrecheckReport> published = Optional.empty();
     private boolean hasHelperFailed;
     private List<PrecheckResult> connections = List.of();
@@ -154,11 +154,11 @@ public final class PrecheckRunner {
                         || !further.latest().equals(reportedFindings);
         boolean areFilesDue = facts.isCheckDue(now);
         if (!isDue && !areFilesDue) return;
-        if (now.document() != examined || !isWithin(INTERVAL, examinedAt, now)) {
+        if (now.document() != subjectsCib || !isWithin(INTERVAL, subjectsAt, now)) {
             vms = DefectFinder.Vm.all(now, host);
             subjects = subjects(now);
-            examined = now.document();
-            examinedAt = now.now();
+            subjectsCib = now.document();
+            subjectsAt = now.now();
         }
         boolean isRecent =
                 published.filter(it -> isWithin(AFTER_A_CHANGE, it.at(), now)).isPresent();

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 
 /// Reads the migration precheck reports that all hosts publish, and requests new ones. Thread-safe.
 public final class ReportedPrechecks {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
     private static final ReportType<PrecheckReport> TYPE =
             new ReportType<>(
                     PrecheckReport.ATTRIBUTE,
@@ -121,8 +121,8 @@ public final class ReportedPrechecks {
             var request = new Request(number, began, Optional.empty());
             tools.setPrivateAttribute(PrecheckReport.REQUEST, Long.toString(number));
             Instant asked = clock.instant();
-            do Thread.sleep(BETWEEN_LOOKS);
-            while (isWithin(PATIENCE, asked)
+            do Thread.sleep(POLL_INTERVAL);
+            while (isWithin(TIMEOUT, asked)
                     && reports(document).values().stream().anyMatch(it -> isAwaited(it, request)));
             latest = request;
         } catch (ToolException failure) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class AttributeDaemon implements AutoCloseable {
     static final String SERVICE = "attrd";
     private static final int BUFFER = 128 * 1024;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /// The back-off after an unanswered query. The daemon may hang, or expect the other header layout and log each query as an
     /// error.
@@ -66,7 +66,7 @@ final class AttributeDaemon implements AutoCloseable {
         MessageWriter.requestWithReceipt(layout, ++number, request, BUFFER).forEach(client::send);
         var reader = new MessageReader();
         while (true) {
-            Optional<byte[]> part = client.response(PATIENCE);
+            Optional<byte[]> part = client.response(TIMEOUT);
             if (part.isEmpty()) return Optional.empty();
             Optional<Message> answer = reader.read(part.get());
             if (answer.isPresent() && answer.get().number() == number)

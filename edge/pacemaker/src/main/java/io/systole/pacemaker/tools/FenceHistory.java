@@ -1,7 +1,7 @@
 package io.systole.pacemaker.tools;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.rule.DateText;
+import io.systole.cib.rule.RuleDateParser;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.PastFencing;
 import io.systole.model.NodeName;
@@ -36,6 +36,6 @@ final class FenceHistory {
 
     /// Parses `2026-12-17 19:54:17Z`. Some versions add fractions of a second.
     private static Optional<Instant> time(String text) {
-        return DateText.parse(text.replaceFirst("\\.\\d+", ""), Instant.EPOCH);
+        return RuleDateParser.parse(text.replaceFirst("\\.\\d+", ""), Instant.EPOCH);
     }
 }

@@ -96,7 +96,7 @@ public final class PacemakerTools {
     /// @return the given CIB's own version if there is no DC, or it does not answer
     public CibVersion versionForPatch(Element document) {
         Optional<NodeName> dc =
-                CibValues.coordinator(document).filter(it -> CibValues.isMember(document, it));
+                CibValues.dc(document).filter(it -> CibValues.isMember(document, it));
         try {
             return CibVersion.of(
                     dc.isEmpty()
@@ -147,7 +147,7 @@ public final class PacemakerTools {
         // No host has it.
         if (result.exitCode() == INVALID_CONFIGURATION || result.exitCode() == NO_SUCH_OBJECT)
             return values;
-        var line = ATTRIBUTE.matcher(judge(result, command).output());
+        var line = ATTRIBUTE.matcher(requireSuccess(result, command).output());
         while (line.find()) if (!line.group(2).isEmpty()) values.put(line.group(1), line.group(2));
         return values;
     }
@@ -187,7 +187,7 @@ public final class PacemakerTools {
         };
         Result result = start(command);
         if (result.exitCode() == NO_SUCH_OBJECT) return Optional.empty();
-        return Optional.of(judge(result, command).output());
+        return Optional.of(requireSuccess(result, command).output());
     }
 
     public void setClusterOption(String name, String value) throws ToolException {
@@ -251,13 +251,13 @@ public final class PacemakerTools {
                         List.of("stonith_admin", option, host, "--timeout", seconds));
         if (result.exitCode() == TIMEOUT)
             throw new ToolException(Reason.TIMEOUT, "no fence device has done it in time");
-        judge(result, "stonith_admin");
+        requireSuccess(result, "stonith_admin");
     }
 
     /// Returns the fence devices that say they can reach the host.
     public List<String> fenceDevices(String host) throws ToolException {
         return xml("stonith_admin", "--list", host, "--output-as=xml")
-                .everything()
+                .selfAndDescendants()
                 .filter(item -> item.is("item"))
                 .map(Element::text)
                 .toList();
@@ -271,7 +271,7 @@ public final class PacemakerTools {
     /// Returns the finished fencing attempts, the latest first.
     public List<PastFencing> fencings() throws ToolException {
         return xml("stonith_admin", "--history", "*", "--verbose", "--output-as=xml")
-                .everything()
+                .selfAndDescendants()
                 .filter(event -> event.is("fence_event"))
                 .flatMap(event -> FenceHistory.read(event).stream())
                 .sorted(Comparator.comparing(PastFencing::at).reversed())
@@ -294,7 +294,7 @@ public final class PacemakerTools {
             };
             Result patch = start(comparison);
             if (patch.exitCode() != DIFFERENT) {
-                judge(patch, comparison);
+                requireSuccess(patch, comparison);
                 return;
             }
             String file = files.write("patch", patch.output());
@@ -320,7 +320,7 @@ public final class PacemakerTools {
     }
 
     private Result run(String... command) throws ToolException {
-        return judge(start(command), command);
+        return requireSuccess(start(command), command);
     }
 
     private Result start(String... command) throws ToolException {
@@ -331,7 +331,7 @@ public final class PacemakerTools {
         return isRetryable ? programs.run(LIMIT, List.of(command)) : result;
     }
 
-    private static Result judge(Result result, String... command) throws ToolException {
+    private static Result requireSuccess(Result result, String... command) throws ToolException {
         return switch (result.exitCode()) {
             case OK -> result;
             case NOT_CONNECTED ->

@@ -23,6 +23,6 @@ public interface Programs {
     }
 
     static Programs ofThisHost() {
-        return new ProgramsOfThisHost();
+        return new LocalPrograms();
     }
 }

@@ -20,7 +20,7 @@ final class CibConnection implements AutoCloseable {
     private static final String SENDER = "the CIB manager";
     static final int BUFFER = 128 * 1024;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final IpcClient client;
     private final HeaderLayout layout;
@@ -40,12 +40,12 @@ final class CibConnection implements AutoCloseable {
                         ? CibRequest.REGISTER
                         : CibRequest.REGISTER_WITHOUT_OPTIONS,
                 firstTimeout);
-        ask(CibRequest.SUBSCRIBE, PATIENCE);
+        ask(CibRequest.SUBSCRIBE, TIMEOUT);
     }
 
     /// Queries the whole CIB. Notifications may still arrive for changes that it already contains.
     Element document() throws MalformedMessageException {
-        Element answer = ask(CibRequest.QUERY, PATIENCE);
+        Element answer = ask(CibRequest.QUERY, TIMEOUT);
         return answer.child("cib_calldata")
                 .flatMap(data -> data.child("cib"))
                 .orElseThrow(() ->

@@ -22,11 +22,11 @@ public final class CibWatch implements AutoCloseable {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
     /// The longest wait for a notification, and so how long the thread may outlive [#close].
-    private static final Duration LONGEST_NAP = Duration.ofSeconds(30);
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
     /// On exit the JVM waits up to 0.3 s for a thread that is blocked in libqb. So waits start short, for the sake of short
     /// commands.
-    private static final Duration FIRST_NAP = Duration.ofMillis(10);
+    private static final Duration FIRST_WAIT = Duration.ofMillis(10);
 
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(2);
     private static final Duration LATEST_FIRST_ANSWER = Duration.ofSeconds(30);
@@ -133,10 +133,10 @@ public final class CibWatch implements AutoCloseable {
 
     private void follow(CibConnection connection) throws MalformedMessageException {
         CibCopy copy = read(connection);
-        Duration timeout = FIRST_NAP;
+        Duration timeout = FIRST_WAIT;
         while (!isClosed) {
             Optional<Notification> notification = connection.next(timeout);
-            if (timeout.compareTo(LONGEST_NAP) < 0) timeout = timeout.plus(timeout.dividedBy(30));
+            if (timeout.compareTo(LONGEST_WAIT) < 0) timeout = timeout.plus(timeout.dividedBy(30));
             if (notification.isEmpty()) continue;
             switch (copy.after(notification.get())) {
                 case Outcome.Updated(CibUpdate update) -> {

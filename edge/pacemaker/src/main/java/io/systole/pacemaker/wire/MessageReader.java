@@ -14,7 +14,7 @@ public final class MessageReader {
 
     private ByteArrayOutputStream parts = new ByteArrayOutputStream();
     private int nextPart;
-    private int numberOfParts;
+    private int messageNumber;
 
     /// The remaining parts of a refused message are dropped silently.
     private boolean isRefused;
@@ -68,7 +68,7 @@ public final class MessageReader {
         int part = Short.toUnsignedInt(header.getShort(HeaderLayout.PART));
         if (part == 0) {
             forgetParts();
-            numberOfParts = number;
+            messageNumber = number;
             isRefused = false;
         }
         if (isRefused) return Optional.empty();
@@ -77,7 +77,7 @@ public final class MessageReader {
             isRefused = true;
             throw tooLarge();
         }
-        if (part != nextPart || number != numberOfParts) {
+        if (part != nextPart || number != messageNumber) {
             forgetParts();
             throw new MalformedMessageException(
                     "part %d of message %d has come out of turn".formatted(part, number));

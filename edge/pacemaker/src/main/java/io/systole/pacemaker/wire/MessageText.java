@@ -47,7 +47,7 @@ public final class MessageText {
 
     public InputStream open() throws IOException {
         return isCompressed
-                ? new Unpacked(Bzip2.unpacking(bytes), length)
+                ? new Unpacked(Bzip2.decompressing(bytes), length)
                 : new ByteArrayInputStream(bytes);
     }
 

@@ -112,7 +112,7 @@ public final class MessageWriter {
 
     private static byte[] compressed(byte[] text) {
         var compressed = new ByteArrayOutputStream(text.length / 8);
-        try (var out = Bzip2.packing(compressed, BLOCK_SIZE)) {
+        try (var out = Bzip2.compressing(compressed, BLOCK_SIZE)) {
             out.write(text);
             out.write(0);
         } catch (IOException impossible) {

@@ -43,7 +43,7 @@ public record SchedulerRequest(
     }
 
     /// Returns whether the message is a scheduler request, judging by its first tag only.
-    public static boolean isAsked(Message message) {
+    public static boolean isRequest(Message message) {
         return envelope(message).isPresent();
     }
 

@@ -18,23 +18,23 @@ public final class ReportedXenDomains {
     private final InstantSource clock;
     private final XenPollSchedule schedule = new XenPollSchedule();
     private List<XenDomainReport> reported = List.of();
-    private List<LeftoverDomain> troubles = List.of();
+    private List<LeftoverDomain> leftovers = List.of();
 
     public ReportedXenDomains(PacemakerTools tools, InstantSource clock) {
         this.tools = tools;
         this.clock = clock;
     }
 
-    public synchronized List<LeftoverDomain> troubles(Element document) {
+    public synchronized List<LeftoverDomain> leftovers(Element document) {
         Instant now = clock.instant();
-        if (!schedule.isDue(document, now)) return troubles;
+        if (!schedule.isDue(document, now)) return leftovers;
         reported = ask(now);
-        troubles =
+        leftovers =
                 reported.isEmpty()
                         ? List.of()
                         : XenProblems.of(reported, new XenResources(document, now));
-        schedule.looked(now, clock.instant(), reported);
-        return troubles;
+        schedule.polled(now, clock.instant(), reported);
+        return leftovers;
     }
 
     private List<XenDomainReport> ask(Instant now) {

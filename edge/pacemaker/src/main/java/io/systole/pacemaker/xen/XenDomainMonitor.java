@@ -60,7 +60,7 @@ public final class XenDomainMonitor {
         var messages = new ArrayList<String>();
         List<XenDomainReport> all = List.of();
         try {
-            all = look(thisHost);
+            all = poll(thisHost);
             for (XenDomainReport report : all)
                 if (thisHost.isSame(report.host().value()) && report.domain().isUnusual())
                     messages.addAll(handle(report, all));
@@ -78,15 +78,15 @@ public final class XenDomainMonitor {
         }
         messages.stream().filter(it -> !logged.contains(it)).distinct().forEach(log);
         logged = messages;
-        schedule.looked(began, clock.instant(), all);
+        schedule.polled(began, clock.instant(), all);
     }
 
     /// @return the current reports of all hosts
-    private List<XenDomainReport> look(NodeName thisHost) throws IOException, ToolException {
+    private List<XenDomainReport> poll(NodeName thisHost) throws IOException, ToolException {
         // Read the others' reports first: this host's answer must be newer than they are.
         Map<String, String> texts = tools.attribute(XenReportFormat.ATTRIBUTE);
         List<XenDomainReport> received = XenReportFormat.read(texts, clock.instant());
-        List<XenDomainReport> own = sightings(thisHost, received);
+        List<XenDomainReport> own = ownReports(thisHost, received);
         String text = XenReportFormat.write(own, clock.instant());
         if (!text.equals(texts.getOrDefault(thisHost.value(), "")))
             tools.setPrivateAttribute(XenReportFormat.ATTRIBUTE, text);
@@ -95,7 +95,7 @@ public final class XenDomainMonitor {
         return all;
     }
 
-    private List<XenDomainReport> sightings(NodeName thisHost, List<XenDomainReport> received)
+    private List<XenDomainReport> ownReports(NodeName thisHost, List<XenDomainReport> received)
             throws IOException {
         Element before = document.get();
         List<XenDomain> domains = xl.list();

@@ -12,29 +12,29 @@ import java.util.List;
 final class XenPollSchedule {
     private static final Duration ALERT = Duration.ofMinutes(1);
     private static final Duration WHILE_ALERT = Duration.ofSeconds(1);
-    private static final Duration WHILE_TROUBLE_LASTS = Duration.ofSeconds(10);
-    private static final Duration AT_REST = Duration.ofMinutes(1);
+    private static final Duration WHILE_REPORTED = Duration.ofSeconds(10);
+    private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 
     /// The pause is at least this many times as long as the last poll, to spare a slow host.
-    private static final int RESTRAINT = 3;
+    private static final int PAUSE_FACTOR = 3;
 
     private Element seen = Element.of("cib");
     private boolean hasXen;
     private List<String> failures = List.of();
     private List<XenDomainReport> known = List.of();
     private Instant alertUntil = Instant.EPOCH;
-    private Instant looked = Instant.EPOCH;
+    private Instant polled = Instant.EPOCH;
     private Duration took = Duration.ZERO;
 
     boolean isDue(Element document, Instant now) {
         if (document != seen) read(document, now);
         if (isIdle()) return false;
-        Duration since = Duration.between(looked, now);
+        Duration since = Duration.between(polled, now);
         // The clock may have been set back.
-        if (since.isNegative() || since.compareTo(AT_REST) >= 0) return true;
-        if (since.compareTo(took.multipliedBy(RESTRAINT)) < 0) return false;
+        if (since.isNegative() || since.compareTo(IDLE_INTERVAL) >= 0) return true;
+        if (since.compareTo(took.multipliedBy(PAUSE_FACTOR)) < 0) return false;
         if (now.isBefore(alertUntil)) return since.compareTo(WHILE_ALERT) >= 0;
-        return !known.isEmpty() && since.compareTo(WHILE_TROUBLE_LASTS) >= 0;
+        return !known.isEmpty() && since.compareTo(WHILE_REPORTED) >= 0;
     }
 
     /// Returns whether there is nothing to poll for.
@@ -50,10 +50,10 @@ final class XenPollSchedule {
         failures = present;
     }
 
-    void looked(Instant began, Instant ended, List<XenDomainReport> found) {
+    void polled(Instant began, Instant ended, List<XenDomainReport> found) {
         if (!found.equals(known)) alertUntil = ended.plus(ALERT);
         known = found;
-        looked = ended;
+        polled = ended;
         took = Duration.between(began, ended);
     }
 }

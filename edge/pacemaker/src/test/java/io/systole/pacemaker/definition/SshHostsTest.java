@@ -25,7 +25,7 @@ class SshHostsTest {
 
     private List<Reply> ask(String shell, Call... calls) {
         return new SshHosts(_ -> List.of("sh", "-c", "cd \"$0\" && " + shell, directory.toString()))
-                .ask(new NodeName("kvm1"), List.of(calls));
+                .execute(new NodeName("kvm1"), List.of(calls));
     }
 
     private static Call write(Object file, String text, Optional<DefinitionCopy> former) {

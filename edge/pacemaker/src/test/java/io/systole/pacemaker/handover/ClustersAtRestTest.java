@@ -61,7 +61,7 @@ class ClustersAtRestTest {
         }
 
         boolean hasMaskedSecrets() {
-            return !Scheduler.schedule(CibReader.understand(document), now(), Policy.PACEMAKER)
+            return !Scheduler.schedule(CibReader.fromTree(document), now(), Policy.PACEMAKER)
                     .explanation()
                     .maskedChanges()
                     .isEmpty();
@@ -91,7 +91,7 @@ class ClustersAtRestTest {
                 (cluster, policy) ->
                         GraphXml.write(
                                 LiveScheduler.decide(
-                                                CibReader.understand(cluster.document(), version),
+                                                CibReader.fromTree(cluster.document(), version),
                                                 cluster.now(),
                                                 policy,
                                                 1,

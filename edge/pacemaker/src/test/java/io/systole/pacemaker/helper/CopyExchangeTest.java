@@ -42,9 +42,9 @@ class CopyExchangeTest {
                 }
 
                 @Override
-                public List<Reply> ask(NodeName host, List<Call> calls) {
+                public List<Reply> execute(NodeName host, List<Call> calls) {
                     return new SshHosts(_ -> List.of("sh"))
-                            .ask(
+                            .execute(
                                     host,
                                     calls.stream()
                                             .map(it ->
@@ -107,8 +107,8 @@ class CopyExchangeTest {
     private void give(NodeName host, DefinitionCopy copy) {
         var former =
                 DefinitionCopy.of(
-                        hosts.ask(host, List.of(new Call(Verb.READ_COPY, ""))).getFirst());
-        assertTrue(hosts.ask(host, List.of(copy.write("", former))).getFirst().isOk());
+                        hosts.execute(host, List.of(new Call(Verb.READ_COPY, ""))).getFirst());
+        assertTrue(hosts.execute(host, List.of(copy.write("", former))).getFirst().isOk());
     }
 
     private String ask(String verb, long number, String digest) {

@@ -131,7 +131,7 @@ class ClusterHistoryTest {
     @Test
     void aMigrationIsOneMovementAlsoWhereAnotherCoordinatorEndsIt() throws IOException {
         online.addAll(List.of(1, 2));
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             journal.write(NOON, document(0));
             reported(journal, 1, 10, "start", 0);
             reported(journal, 1, 11, "migrate_to", -1);
@@ -156,7 +156,7 @@ class ClusterHistoryTest {
 
     @Test
     void aFailedMigrationAndTheRestartAfterItAreTwoDecisions() throws IOException {
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             journal.write(NOON, document(0));
             reported(journal, 1, 11, "migrate_to", 1);
             reported(journal, 1, 12, "stop", 0);
@@ -179,7 +179,7 @@ class ClusterHistoryTest {
     @Test
     void aStartAfterTheLossOfAHostIsARestartThatBeganWithTheLoss() throws IOException {
         online.addAll(List.of(1, 2));
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             journal.write(NOON, document(0));
             reported(journal, 1, 10, "start", 0);
             online.remove(1);
@@ -200,7 +200,7 @@ class ClusterHistoryTest {
 
     @Test
     void aMigrationDuringAGapIsKnownByItsArrival() throws IOException {
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             reported(journal, 1, 10, "start", 0);
             reported(journal, 1, 11, "stop", 0);
             reported(journal, 2, 11, "migrate_from", 0);
@@ -210,7 +210,7 @@ class ClusterHistoryTest {
 
     @Test
     void aWholeMigrationBackDuringAGapIsOneMovement() throws IOException {
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             journal.write(NOON, document(0));
             reported(journal, 2, 10, "migrate_to", 0);
             reported(journal, 1, 10, "migrate_from", 0);
@@ -227,7 +227,7 @@ class ClusterHistoryTest {
 
     @Test
     void whatWasThereBeforeIsNoDecisionAndAGapIsReported() throws IOException {
-        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             reported(journal, 1, 10, "start", 0);
             second = 100;
             reported(journal, 1, 11, "stop", 0);

@@ -61,7 +61,7 @@ class JournalTest {
     }
 
     private Journal journal() throws IOException {
-        return new Journal(directory, Journal.USUALLY_KEPT);
+        return new Journal(directory, Journal.DEFAULT_RETENTION);
     }
 
     private static Instant minute(int minutes) {
@@ -177,7 +177,7 @@ class JournalTest {
             throws IOException {
         var states = new ArrayList<CibUpdate>();
         try (var own = journal();
-                var other = new Journal(otherDirectory, Journal.USUALLY_KEPT)) {
+                var other = new Journal(otherDirectory, Journal.DEFAULT_RETENTION)) {
             for (int i = 0; i < 10; i++) {
                 states.add(i == 0 ? latest : result(1, i, "monitor", 7));
                 other.write(minute(i).plusSeconds(10), latest);
@@ -228,14 +228,15 @@ class JournalTest {
         var copy = new ByteArrayOutputStream();
         new JournalReader(otherDirectory)
                 .copy(gap.earliest(), gap.latest(), Disclosure.SHOWN, copy);
-        gap.fill(directory, Journal.USUALLY_KEPT, new ByteArrayInputStream(copy.toByteArray()));
+        gap.fill(
+                directory, Journal.DEFAULT_RETENTION, new ByteArrayInputStream(copy.toByteArray()));
     }
 
     @Test
     void aGapIsClosedAlsoWhereTheMissedChangeRaisedTheVersionByMore(@TempDir Path otherDirectory)
             throws IOException {
         try (var own = journal();
-                var other = new Journal(otherDirectory, Journal.USUALLY_KEPT)) {
+                var other = new Journal(otherDirectory, Journal.DEFAULT_RETENTION)) {
             own.write(minute(0), latest);
             other.write(minute(0), latest);
             other.write(minute(1), changed(3, 0, ""));
@@ -249,7 +250,7 @@ class JournalTest {
     void aHostThatBeganToListenLaterReportsTheSameHistory(@TempDir Path otherDirectory)
             throws IOException {
         try (var own = journal();
-                var other = new Journal(otherDirectory, Journal.USUALLY_KEPT)) {
+                var other = new Journal(otherDirectory, Journal.DEFAULT_RETENTION)) {
             other.write(minute(0), latest);
             other.write(minute(1), result(1, 1, "start", 0));
             own.write(minute(2), latest);

@@ -19,10 +19,10 @@ class Bzip2Test {
         byte[] text = new byte[length];
         new Random(length).nextBytes(text);
         var compressed = new ByteArrayOutputStream();
-        try (var out = Bzip2.packing(compressed, 1)) {
+        try (var out = Bzip2.compressing(compressed, 1)) {
             out.write(text);
         }
-        try (var here = Bzip2.unpacking(compressed.toByteArray());
+        try (var here = Bzip2.decompressing(compressed.toByteArray());
                 var other =
                         new BZip2CompressorInputStream(
                                 new ByteArrayInputStream(compressed.toByteArray()))) {

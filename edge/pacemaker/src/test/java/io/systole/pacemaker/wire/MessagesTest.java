@@ -121,7 +121,7 @@ class MessagesTest {
                                                 + "'/></cib>"))
                         .orElseThrow();
 
-        assertTrue(SchedulerRequest.isAsked(message));
+        assertTrue(SchedulerRequest.isRequest(message));
         var asked =
                 assertInstanceOf(
                         SchedulerRequest.Reading.Asked.class, SchedulerRequest.read(message));

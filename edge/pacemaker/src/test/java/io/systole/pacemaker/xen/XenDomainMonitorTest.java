@@ -117,7 +117,7 @@ class XenDomainMonitorTest {
 
     private List<String> reported() {
         return new ReportedXenDomains(xen1.tools, () -> now)
-                .troubles(document).stream().map(LeftoverDomain::sentence).toList();
+                .leftovers(document).stream().map(LeftoverDomain::sentence).toList();
     }
 
     private void assertKept(String... reasons) {
@@ -269,10 +269,10 @@ class XenDomainMonitorTest {
                                                         .get("xen2")),
                                 ""));
         var reported = new ReportedXenDomains(tools, () -> now);
-        assertEquals(1, reported.troubles(document).size());
+        assertEquals(1, reported.leftovers(document).size());
         isDown.set(true);
         now = now.plusSeconds(5);
-        assertEquals(1, reported.troubles(document).size());
+        assertEquals(1, reported.leftovers(document).size());
     }
 
     @Test

@@ -42,7 +42,7 @@ final class OperatorProgram {
     private final LiveCluster cluster;
     private static final Path JOURNAL = Path.of("/var/lib/operator/journal");
 
-    private final Journal journal = new Journal(JOURNAL, Journal.USUALLY_KEPT);
+    private final Journal journal = new Journal(JOURNAL, Journal.DEFAULT_RETENTION);
     private final AtomicInteger patches = new AtomicInteger();
     private final AtomicInteger readings = new AtomicInteger();
     private Element seen;

@@ -62,7 +62,7 @@ public final class Invariants {
         this.judge = new ImpactJudge(facts, changes, schedule);
         facts.primitives().forEach(this::checkInterruption);
         new SafetyChecks(facts, changes, breaches::add).check();
-        for (var harm : schedule.breaches())
+        for (var harm : schedule.violations())
             breaches.add(new Breach(Promise.HARMLESS, harm.step().key(), harm.words()));
         checkCompletion();
         new PacemakerComparison(cib, now, facts, judge, changes).check(breaches::add);

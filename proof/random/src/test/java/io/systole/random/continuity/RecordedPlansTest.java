@@ -61,7 +61,7 @@ class RecordedPlansTest {
         String name = file.getFileName().toString().replace(".xml", "");
         if (!(CibReader.read(Files.readString(file), name) instanceof ReadResult.Read(var named)))
             return;
-        var cib = CibReader.understand(named.root(), PacemakerVersion.NEWEST);
+        var cib = CibReader.fromTree(named.root(), PacemakerVersion.NEWEST);
         Instant now = cib.executionDate().orElse(PRESENT);
         var judged = Invariants.check(cib, now, Scheduler.schedule(cib, now, Policy.CONTINUITY));
         judged.breaches().forEach(breach -> found.add(name + " " + breach));

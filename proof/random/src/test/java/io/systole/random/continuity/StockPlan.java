@@ -52,7 +52,7 @@ final class StockPlan {
         var checks = new SafetyChecks(facts, new PlannedChanges(schedule.graph()), breaches::add);
         checks.check();
         return breaches.isEmpty()
-                && schedule.breaches().isEmpty()
+                && schedule.violations().isEmpty()
                 && !checks.endsBadly()
                 && facts.primitives().stream().noneMatch(this::isMishandled);
     }

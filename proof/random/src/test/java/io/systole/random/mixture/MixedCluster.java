@@ -117,7 +117,7 @@ final class MixedCluster {
                         List.of(),
                         Policy.PACEMAKER,
                         NOW);
-        return withoutCancellations(Simulation.play(request).output().root());
+        return withoutCancellations(Simulation.run(request).output().root());
     }
 
     /// A live cluster does not record cancelled monitors.

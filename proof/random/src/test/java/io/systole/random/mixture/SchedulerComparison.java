@@ -2,7 +2,7 @@ package io.systole.random.mixture;
 
 import io.systole.cib.document.Element;
 import io.systole.cli.conformance.CaseRunner;
-import io.systole.cli.conformance.RecordedText;
+import io.systole.cli.conformance.OutputKind;
 import io.systole.cli.conformance.TextComparison;
 import io.systole.model.Policy;
 import io.systole.random.Documents;
@@ -24,7 +24,7 @@ final class SchedulerComparison {
 
     /// @param lines   lines that only one of them prints, by kind of text: `-` the installed one, `+` ours
     /// @param version a known difference of the installed version that may explain it
-    record Difference(Map<RecordedText, List<String>> lines, Optional<VersionDifference> version) {
+    record Difference(Map<OutputKind, List<String>> lines, Optional<VersionDifference> version) {
         boolean isNone() {
             return lines.isEmpty();
         }
@@ -48,8 +48,8 @@ final class SchedulerComparison {
         var cib = Documents.read(text);
         if (theirs.isEmpty() || cib.isEmpty()) return Optional.empty();
         var ours = ourScheduler.texts(cib.get(), new EffectiveTime.OfDocument());
-        var lines = new EnumMap<RecordedText, List<String>>(RecordedText.class);
-        for (RecordedText kind : RecordedText.values()) {
+        var lines = new EnumMap<OutputKind, List<String>>(OutputKind.class);
+        for (OutputKind kind : OutputKind.values()) {
             String their = Wording.common(kind, theirs.get().getOrDefault(kind, ""));
             String our = Wording.common(kind, ours.getOrDefault(kind, ""));
             ours.put(kind, our);
@@ -62,13 +62,13 @@ final class SchedulerComparison {
     }
 
     private static Optional<VersionDifference> version(
-            Element root, Map<RecordedText, String> ours, Map<RecordedText, List<String>> lines) {
+            Element root, Map<OutputKind, String> ours, Map<OutputKind, List<String>> lines) {
         for (VersionDifference one : VersionDifference.values())
             if (one.explains(root, ours, lines.keySet())) return Optional.of(one);
         return Optional.empty();
     }
 
-    private static List<String> only(RecordedText kind, String their, String our) {
+    private static List<String> only(OutputKind kind, String their, String our) {
         var lines = new ArrayList<String>();
         for (String line : TextComparison.missing(kind, our, their)) lines.add("- " + line);
         for (String line : TextComparison.missing(kind, their, our)) lines.add("+ " + line);

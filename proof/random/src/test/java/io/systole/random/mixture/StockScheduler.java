@@ -1,6 +1,6 @@
 package io.systole.random.mixture;
 
-import io.systole.cli.conformance.RecordedText;
+import io.systole.cli.conformance.OutputKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +48,7 @@ final class StockScheduler {
     }
 
     /// Its four outputs; empty if it refuses the document, crashes, or does not finish.
-    Optional<Map<RecordedText, String>> texts(String document) {
+    Optional<Map<OutputKind, String>> texts(String document) {
         try {
             String in = Files.writeString(directory.resolve("in.xml"), document).toString();
             Path graph = directory.resolve("graph");
@@ -63,11 +63,11 @@ final class StockScheduler {
             finished &= finished(scoresRun);
             if (!finished || !Files.exists(graph) || !read(summary).contains(FIRST_TITLE))
                 return Optional.empty();
-            var texts = new EnumMap<RecordedText, String>(RecordedText.class);
-            texts.put(RecordedText.SUMMARY, read(summary));
-            texts.put(RecordedText.SCORES, read(scores));
-            texts.put(RecordedText.GRAPH, read(graph));
-            texts.put(RecordedText.DOT, read(dot));
+            var texts = new EnumMap<OutputKind, String>(OutputKind.class);
+            texts.put(OutputKind.SUMMARY, read(summary));
+            texts.put(OutputKind.SCORES, read(scores));
+            texts.put(OutputKind.GRAPH, read(graph));
+            texts.put(OutputKind.DOT, read(dot));
             return Optional.of(texts);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

@@ -1,7 +1,7 @@
 package io.systole.random.mixture;
 
 import io.systole.cib.document.Element;
-import io.systole.cli.conformance.RecordedText;
+import io.systole.cli.conformance.OutputKind;
 import java.util.Map;
 import java.util.Set;
 
@@ -14,21 +14,21 @@ enum VersionDifference {
     PLACEMENT("scores other placements") {
         @Override
         boolean explains(
-                Element document, Map<RecordedText, String> ours, Set<RecordedText> differing) {
-            return differing.contains(RecordedText.SCORES);
+                Element document, Map<OutputKind, String> ours, Set<OutputKind> differing) {
+            return differing.contains(OutputKind.SCORES);
         }
     },
     CANCELLED_MONITOR("takes a cancelled monitor for one that found the resource running") {
         @Override
         boolean explains(
-                Element document, Map<RecordedText, String> ours, Set<RecordedText> differing) {
+                Element document, Map<OutputKind, String> ours, Set<OutputKind> differing) {
             return isOnlySummary(differing) && summary(ours).contains(" cancel=");
         }
     },
     HIDDEN_MEMBERS("does not list unmanaged members of a collective on a lost node") {
         @Override
         boolean explains(
-                Element document, Map<RecordedText, String> ours, Set<RecordedText> differing) {
+                Element document, Map<OutputKind, String> ours, Set<OutputKind> differing) {
             return isOnlySummary(differing)
                     && summary(ours)
                             .lines()
@@ -38,9 +38,9 @@ enum VersionDifference {
     REMOTE_FENCING("fences remote nodes without quorum") {
         @Override
         boolean explains(
-                Element document, Map<RecordedText, String> ours, Set<RecordedText> differing) {
+                Element document, Map<OutputKind, String> ours, Set<OutputKind> differing) {
             return document.attribute("have-quorum", "1").equals("0")
-                    && document.everything()
+                    && document.selfAndDescendants()
                             .anyMatch(it -> it.attribute("type", "").equals("remote"));
         }
     },
@@ -48,10 +48,10 @@ enum VersionDifference {
             "runs monitors for stopped resources while the resource runs on a node in maintenance") {
         @Override
         boolean explains(
-                Element document, Map<RecordedText, String> ours, Set<RecordedText> differing) {
-            return document.everything()
+                Element document, Map<OutputKind, String> ours, Set<OutputKind> differing) {
+            return document.selfAndDescendants()
                             .anyMatch(it -> it.attribute("name", "").equals("maintenance"))
-                    && document.everything()
+                    && document.selfAndDescendants()
                             .anyMatch(it ->
                                     it.is("op") && it.attribute("role", "").equals("Stopped"));
         }
@@ -59,9 +59,9 @@ enum VersionDifference {
     MEMBER_ORDER("starts a member of a group before a later one has stopped") {
         @Override
         boolean explains(
-                Element document, Map<RecordedText, String> ours, Set<RecordedText> differing) {
-            return !differing.contains(RecordedText.SUMMARY)
-                    && ours.getOrDefault(RecordedText.DOT, "")
+                Element document, Map<OutputKind, String> ours, Set<OutputKind> differing) {
+            return !differing.contains(OutputKind.SUMMARY)
+                    && ours.getOrDefault(OutputKind.DOT, "")
                             .lines()
                             .anyMatch(it ->
                                     it.matches(
@@ -80,14 +80,14 @@ enum VersionDifference {
     /// @param ours      our texts after {@link Wording#common}
     /// @param differing the texts that differ
     abstract boolean explains(
-            Element document, Map<RecordedText, String> ours, Set<RecordedText> differing);
+            Element document, Map<OutputKind, String> ours, Set<OutputKind> differing);
 
-    private static boolean isOnlySummary(Set<RecordedText> differing) {
-        return differing.equals(Set.of(RecordedText.SUMMARY));
+    private static boolean isOnlySummary(Set<OutputKind> differing) {
+        return differing.equals(Set.of(OutputKind.SUMMARY));
     }
 
-    private static String summary(Map<RecordedText, String> texts) {
-        return texts.getOrDefault(RecordedText.SUMMARY, "");
+    private static String summary(Map<OutputKind, String> texts) {
+        return texts.getOrDefault(OutputKind.SUMMARY, "");
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.systole.random.mixture;
 
-import io.systole.cli.conformance.RecordedText;
+import io.systole.cli.conformance.OutputKind;
 
 /// Removes differences that come only from a change of wording since the installed version.
 final class Wording {
@@ -8,7 +8,7 @@ final class Wording {
 
     private Wording() {}
 
-    static String common(RecordedText kind, String text) {
+    static String common(OutputKind kind, String text) {
         return switch (kind) {
             // Functions were renamed; instances without a node had another line.
             case SCORES ->

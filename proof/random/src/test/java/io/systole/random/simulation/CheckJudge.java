@@ -35,7 +35,7 @@ final class CheckJudge {
         if (isWatching) return;
         isWatching = true;
         cluster.services().keepNotes();
-        cluster.watch(document -> document.everything().forEach(this::notice));
+        cluster.watch(document -> document.selfAndDescendants().forEach(this::notice));
     }
 
     private void notice(Element element) {
@@ -59,7 +59,7 @@ final class CheckJudge {
     }
 
     private int starts(String vm) {
-        return cluster.running().measured(vm, cluster.now()).starts();
+        return cluster.running().counters(vm, cluster.now()).starts();
     }
 
     void dismissed(String vm) {

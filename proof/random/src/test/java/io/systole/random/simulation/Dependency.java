@@ -12,7 +12,8 @@ record Dependency(String first, String then, boolean restarts) {
     /// Also those between the members of a group. Sets and clones are left out.
     static List<Dependency> in(Element document) {
         var found = new ArrayList<Dependency>();
-        for (Element order : document.everything().filter(it -> it.is("rsc_order")).toList())
+        for (Element order :
+                document.selfAndDescendants().filter(it -> it.is("rsc_order")).toList())
             if (order.attribute("kind", "Mandatory").equals("Mandatory"))
                 for (String first : singles(document, order.attribute("first", "")))
                     for (String then : singles(document, order.attribute("then", "")))
@@ -32,14 +33,14 @@ record Dependency(String first, String then, boolean restarts) {
     private static List<String> singles(Element document, String id) {
         return tops(document)
                 .filter(it -> it.id().equals(id) && !it.is("clone"))
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .filter(it -> it.is("primitive"))
                 .map(Element::id)
                 .toList();
     }
 
     private static Stream<Element> tops(Element document) {
-        return document.everything()
+        return document.selfAndDescendants()
                 .filter(it -> it.is("resources"))
                 .limit(1)
                 .flatMap(it -> it.children().stream());

@@ -34,7 +34,7 @@ final class DependencyJudge {
         outdated.keySet().removeIf(it -> !runs(it));
         var booted = new ArrayList<String>();
         for (String resource : layout.singles()) {
-            int starts = cluster.running().measured(resource, cluster.now()).starts();
+            int starts = cluster.running().counters(resource, cluster.now()).starts();
             if (starts > boots.getOrDefault(resource, 0)) booted.add(resource);
             boots.put(resource, starts);
         }

@@ -2,7 +2,7 @@ package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
 import io.systole.control.history.ClusterEvent;
-import io.systole.control.history.ClusterEvents;
+import io.systole.control.history.ClusterEventFinder;
 import io.systole.control.history.HostEvent;
 import io.systole.control.workflow.FailedCheckNotes;
 import io.systole.model.NodeName;
@@ -21,7 +21,7 @@ final class EventJudge {
     private final Health health;
     private final Set<String> everUnhealthy = new HashSet<>();
     private final Consumer<String> broken;
-    private final ClusterEvents events;
+    private final ClusterEventFinder events;
 
     /// The calls of agents whose end has not been reported, as `start web n1`.
     private final Set<String> unreported = new HashSet<>();
@@ -33,7 +33,7 @@ final class EventJudge {
         this.cluster = cluster;
         this.health = health;
         this.broken = broken;
-        events = new ClusterEvents(cluster.document(), cluster.now());
+        events = new ClusterEventFinder(cluster.document(), cluster.now());
         cluster.watch(this::changed);
     }
 

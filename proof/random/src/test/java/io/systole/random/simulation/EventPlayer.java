@@ -186,7 +186,7 @@ record EventPlayer(
     private void addCheck(String vm, String script) {
         checks.watch();
         if (script.equals("packaged")) {
-            var check = new ServiceCheck("tcp://db:3306", ServiceCheck.USUAL_TIMEOUT);
+            var check = new ServiceCheck("tcp://db:3306", ServiceCheck.DEFAULT_TIMEOUT);
             change(it -> check.in(new Snapshot(it, cluster.now(), _ -> Policy.CONTINUITY), vm));
             return;
         }

@@ -22,7 +22,7 @@ record Fingerprint(UUID digest) {
         var text = new StringBuilder();
         text.append(cluster.document().attribute("epoch", "")).append(cluster.coordinator());
         var entries = new ArrayList<HistoryEntry>();
-        for (NodeState node : CibReader.understand(cluster.document()).status().nodes()) {
+        for (NodeState node : CibReader.fromTree(cluster.document()).status().nodes()) {
             text.append(node.attributes());
             node.transientAttributes()
                     .forEach(block -> block.pairs().forEach(it -> text.append(it.name())));

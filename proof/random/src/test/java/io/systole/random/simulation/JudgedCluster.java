@@ -240,7 +240,7 @@ final class JudgedCluster {
     }
 
     private boolean followUp() {
-        if (!PendingChanges.isAwaited(cluster.document())) return false;
+        if (!PendingChanges.hasUnfinishedRequests(cluster.document())) return false;
         var view =
                 ClusterView.withoutAdvice(
                         new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY));

@@ -115,7 +115,7 @@ record Layout(
     }
 
     private static List<Element> all(Element parent, String name) {
-        return parent.everything().filter(it -> it.is(name)).toList();
+        return parent.selfAndDescendants().filter(it -> it.is(name)).toList();
     }
 
     private static List<String> ids(List<Element> elements, Predicate<Element> wanted) {

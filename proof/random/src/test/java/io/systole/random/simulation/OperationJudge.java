@@ -45,7 +45,7 @@ final class OperationJudge {
     /// To be called whenever time has passed.
     void checkEffects(Instant now) {
         for (String resource : layout.singles()) {
-            var counters = running.measured(resource, now);
+            var counters = running.counters(resource, now);
             if (counters.twice() > 0) broken.accept(resource + " runs twice");
             boolean wasStopped = counters.stops() > stops.getOrDefault(resource, 0);
             stops.put(resource, counters.stops());

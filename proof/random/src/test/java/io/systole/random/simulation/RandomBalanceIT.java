@@ -51,8 +51,7 @@ class RandomBalanceIT {
         cluster.startDaemons();
         cluster.powerOn();
         settle(cluster);
-        for (String vm : cluster.resources().machines())
-            cluster.load().set(vm, random.nextDouble(9));
+        for (String vm : cluster.resources().vms()) cluster.load().set(vm, random.nextDouble(9));
         List<Integer> stops = stops(cluster);
         var left = new HashSet<List<Object>>();
         for (int round = 0; round < MOST_ROUNDS; round++) {
@@ -105,7 +104,7 @@ class RandomBalanceIT {
 
     private static List<Integer> stops(SimulatedCluster cluster) {
         return cluster.resources().single().stream()
-                .map(it -> cluster.running().measured(it, cluster.now()).stops())
+                .map(it -> cluster.running().counters(it, cluster.now()).stops())
                 .toList();
     }
 }

@@ -133,7 +133,7 @@ final class SearchRun {
 
     /// Whether the CIB shows that the victim has gone to n2, and the scheduler can ask that host about it.
     private void noteArrival() {
-        var histories = new OperationHistories(CibReader.understand(cluster.document()).status());
+        var histories = new OperationHistories(CibReader.fromTree(cluster.document()).status());
         hasArrivalBeenRecorded =
                 !cluster.running().runs(setting.victim(), TARGET)
                         || histories.migrations(setting.victim()).stream()

@@ -219,7 +219,7 @@ final class StatusJudge {
     }
 
     private int interruptions(String resource) {
-        var counters = cluster.running().measured(resource, cluster.now());
+        var counters = cluster.running().counters(resource, cluster.now());
         return counters.stops() + counters.crashes();
     }
 

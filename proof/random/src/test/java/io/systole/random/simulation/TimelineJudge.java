@@ -66,7 +66,7 @@ final class TimelineJudge {
 
     private void update() {
         for (String vm : layout.machines()) {
-            ResourceCounters now = cluster.running().measured(vm, cluster.now());
+            ResourceCounters now = cluster.running().counters(vm, cluster.now());
             ResourceCounters before = counted.put(vm, now);
             if (before != null && now.outages() > before.outages()) {
                 boolean hasCrashed = now.crashes() > before.crashes();
@@ -112,9 +112,9 @@ final class TimelineJudge {
     /// If the target of a post-copy migration is lost, the outage shows as the stop of the paused source.
     private boolean usesPostCopy(String vm) {
         return cluster.document()
-                .everything()
+                .selfAndDescendants()
                 .filter(it -> it.is("primitive") && it.id().equals(vm))
-                .flatMap(Element::everything)
+                .flatMap(Element::selfAndDescendants)
                 .anyMatch(it -> it.attribute("value", "").contains("--postcopy"));
     }
 

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Tracks the [Downtime]s of resources through a series of operations and host events. A downtime may span several decisions.
-final class Downtimes {
+final class DowntimeTracker {
 
     /// @param lostHost the host with which the resource went down, if it did
     record Down(Instant since, Optional<NodeName> lostHost) {}
@@ -68,18 +68,18 @@ final class Downtimes {
         if (operation.is(Task.MIGRATE_TO) && known.isEmpty() && places(resource).isEmpty())
             places(resource).add(host);
         if (operation.is(Task.START)) startsTried.add(resource);
-        if (operation.hasWorked()) unseen.remove(new Place(resource, host));
+        if (operation.hasSucceeded()) unseen.remove(new Place(resource, host));
         if (operation.is(Task.STOP)) {
-            if (operation.hasWorked()) leave(resource, host, Cause.STOPPED, operation.began());
+            if (operation.hasSucceeded()) leave(resource, host, Cause.STOPPED, operation.began());
         } else if (operation.is(Task.MIGRATE_TO)) {
-            if (operation.hasWorked()) places(resource).add(operation.target());
+            if (operation.hasSucceeded()) places(resource).add(operation.target());
         } else if (operation.is(Task.MIGRATE_FROM)
                 && operation.entry().exitCode() == ExitCode.NOT_INSTALLED) {
             unseen.add(new Place(resource, host));
             places(resource).add(host);
             open.remove(resource);
         } else if (isFoundDead(operation)) leave(resource, host, Cause.CRASHED, operation.began());
-        else if (operation.hasWorked()
+        else if (operation.hasSucceeded()
                 && (operation.is(Task.START)
                         || operation.isArrival()
                         || operation.is(Task.MONITOR))) {

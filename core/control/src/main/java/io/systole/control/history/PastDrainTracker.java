@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Derives the [PastDrain]s of all hosts from a series of CIBs.
-final class PastDrains {
+final class PastDrainTracker {
     private final List<PastDrain> ended = new ArrayList<>();
     private final Map<NodeName, PastDrain> open = new LinkedHashMap<>();
 

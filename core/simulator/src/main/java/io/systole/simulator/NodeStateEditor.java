@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 
 /// Edits one `node_state` of a CIB as Pacemaker does: its membership, histories and transient attributes. Simulations and the
 /// simulated cluster record their results with it.
-public final class NodeRecord {
+public final class NodeStateEditor {
     private static final String NO_TRANSITION = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
     private final String node;
@@ -29,15 +29,15 @@ public final class NodeRecord {
     private final String attributesId;
 
     /// Wraps the `node_state` of a running cluster.
-    public NodeRecord(Element state) {
+    public NodeStateEditor(Element state) {
         this(state.attribute("uname", state.id()), new MutableElement(state), "status-");
     }
 
-    NodeRecord(String node, MutableElement state) {
+    NodeStateEditor(String node, MutableElement state) {
         this(node, state, "");
     }
 
-    private NodeRecord(String node, MutableElement state, String prefix) {
+    private NodeStateEditor(String node, MutableElement state, String prefix) {
         this.node = node;
         this.state = state;
         this.attributesId = prefix + id();
@@ -70,24 +70,24 @@ public final class NodeRecord {
 
     // ---- Membership.
 
-    public NodeRecord set(String attribute, String value) {
+    public NodeStateEditor set(String attribute, String value) {
         state.set(attribute, value);
         return this;
     }
 
-    public NodeRecord setOnline(boolean isOnline) {
+    public NodeStateEditor setOnline(boolean isOnline) {
         return set("in_ccm", Boolean.toString(isOnline))
                 .set("crmd", isOnline ? "online" : "offline")
                 .set("join", isOnline ? "member" : "down");
     }
 
     /// Sets whether the node should be a member. A node that is expected but not online has been lost.
-    public NodeRecord setExpected(boolean isExpected) {
+    public NodeStateEditor setExpected(boolean isExpected) {
         return set("expected", isExpected ? "member" : "down");
     }
 
     /// Deletes the histories and transient attributes.
-    public NodeRecord forget() {
+    public NodeStateEditor forget() {
         state.removeChildren("lrm", "transient_attributes");
         histories.clear();
         return this;
@@ -96,7 +96,7 @@ public final class NodeRecord {
     // ---- Histories.
 
     /// Adds the section for the histories, if there is none.
-    public NodeRecord addHistorySection() {
+    public NodeStateEditor addHistorySection() {
         if (state.find("lrm").isEmpty()) state.add(Element.of("lrm", "id", id()));
         return this;
     }

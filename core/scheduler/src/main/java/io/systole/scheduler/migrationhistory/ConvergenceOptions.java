@@ -14,21 +14,22 @@ import java.util.Optional;
 ///
 /// @param throttles whether QEMU may slow down its CPUs (`migration-throttle`)
 /// @param maxPause  how long the guest may be paused at the end (`migration-max-pause`); zero leaves that to libvirt
-public record Convergence(boolean throttles, Duration maxPause) {
+public record ConvergenceOptions(boolean throttles, Duration maxPause) {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
     private static final String AUTO_CONVERGE = "--auto-converge";
 
     /// @param parameters the agent's parameters
-    public static Convergence of(Policy policy, Primitive vm, Map<String, String> parameters) {
+    public static ConvergenceOptions of(
+            Policy policy, Primitive vm, Map<String, String> parameters) {
         if (!policy.has(Behavior.CONVERGE_BUSY_GUESTS) || !isQemu(vm, parameters))
-            return new Convergence(false, Duration.ZERO);
+            return new ConvergenceOptions(false, Duration.ZERO);
         // After its --timeout virsh pauses the guest, which then arrives.
         boolean hasOwnPause =
                 LenientParser.atLeast(parameters.getOrDefault("migration_downtime", "0"), 0) > 0
                         || parameters.getOrDefault("migrate_options", "").contains("--timeout");
-        return new Convergence(
+        return new ConvergenceOptions(
                 vm.meta("migration-throttle").flatMap(LenientParser::bool).orElse(true),
-                hasOwnPause || Transfer.of(parameters) == Transfer.POST_COPY
+                hasOwnPause || TransferMode.of(parameters) == TransferMode.POST_COPY
                         ? Duration.ZERO
                         : vm.meta("migration-max-pause")
                                 .flatMap(Interval::parse)

@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The operations that take a resource from one role to another.
-enum RoleSteps {
+enum RoleStep {
     STOP,
     START,
     PROMOTE,
     DEMOTE;
 
     /// @param leadsTo the role after the step
-    record RoleChange(RoleSteps step, Role leadsTo) {}
+    record RoleChange(RoleStep step, Role leadsTo) {}
 
     /// Returns the steps from `role` to `target`. The list ends early where no step leads any further.
     static List<RoleChange> from(Role role, Role target) {
@@ -44,7 +44,7 @@ enum RoleSteps {
         };
     }
 
-    private static @org.jspecify.annotations.Nullable RoleSteps between(Role from, Role to) {
+    private static @org.jspecify.annotations.Nullable RoleStep between(Role from, Role to) {
         return switch (from) {
             case UNKNOWN -> to == STOPPED ? STOP : null;
             case STOPPED -> to == STARTED || to == UNPROMOTED ? START : null;

@@ -17,7 +17,7 @@ import java.util.List;
 ///
 /// The VM runs on the target before its pseudo-start, so waiting before that would be too late. Two VMs that swap
 /// places wait for each other; the next planning round resolves that.
-record LiveArrivals(PlanDraft draft, Assignment assignment) {
+record MigrationTargetOrders(PlanDraft draft, Assignment assignment) {
     void add() {
         for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);
     }

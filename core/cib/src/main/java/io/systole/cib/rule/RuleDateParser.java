@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// A date is `2024-03-01`, `20240301`, `2024-061` or `2024-W09-5`. A time may follow, and then an offset.
 /// Without an offset it is in UTC, which all hosts of a cluster are assumed to use. A time without a date is
 /// today.
-public final class DateText {
+public final class RuleDateParser {
     private static final Pattern FORM =
             Pattern.compile(
                     "(?<date>"
@@ -32,7 +32,7 @@ public final class DateText {
                             + "|(?<cminute>\\d{2})(?<csecond>\\d{2})?)?)?"
                             + "(?:\\s*(?<zone>Z|[+-]\\d{2}(?::?\\d{2})?))?");
 
-    private DateText() {}
+    private RuleDateParser() {}
 
     /// @param now determines which day is today
     public static Optional<Instant> parse(String text, Instant now) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Applies [Modification]s, such as a node failure or an operation result, to the CIB of a simulation.
-final class Injection {
+final class ModificationApplier {
     private final SimulatedCib document;
     private final Supplier<Observation> before;
     private final Instant now;
@@ -21,7 +21,7 @@ final class Injection {
     private final List<String> warnings = new ArrayList<>();
 
     /// @param before the status before the modifications; needed only for results of operations
-    Injection(SimulatedCib document, Supplier<Observation> before, Instant now) {
+    ModificationApplier(SimulatedCib document, Supplier<Observation> before, Instant now) {
         this.document = document;
         this.before = before;
         this.now = now;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Renders the result of `systole review` as one HTML file in the style of the web UI. It has no scripts and loads nothing, so it
 /// can be sent by mail.
-record ReviewPage(ReviewSentences words) {
+record ReviewHtml(ReviewSentences words) {
     private static final int MOST_EPISODES = 30;
 
     String of(ReviewReport report) {
@@ -69,7 +69,7 @@ record ReviewPage(ReviewSentences words) {
                         kind ->
                                 Markup.of(
                                         "<span class='{}'>{}</span>",
-                                        Timeline.look(kind),
+                                        Timeline.cssClass(kind),
                                         ReviewSentences.title(kind))),
                 new Timeline(words, review).whole());
     }
@@ -132,19 +132,19 @@ record ReviewPage(ReviewSentences words) {
     private static String style() {
         String sheets =
                 Stream.of("/web/style/base.css", "/web/style/views.css", "review.css")
-                        .map(name -> new String(compressed(name), UTF_8))
+                        .map(name -> new String(readResource(name), UTF_8))
                         .collect(joining("\n"));
         return Pattern.compile("url\\(\\.\\./(fonts/[^)]+)\\)")
                 .matcher(sheets)
                 .replaceAll(font ->
                         "url(data:font/woff2;base64,"
                                 + Base64.getEncoder()
-                                        .encodeToString(compressed("/web/" + font.group(1)))
+                                        .encodeToString(readResource("/web/" + font.group(1)))
                                 + ")");
     }
 
-    private static byte[] compressed(String name) {
-        try (InputStream in = ReviewPage.class.getResourceAsStream(name)) {
+    private static byte[] readResource(String name) {
+        try (InputStream in = ReviewHtml.class.getResourceAsStream(name)) {
             if (in == null)
                 throw new IllegalStateException(name + " was not packed with the program");
             return in.readAllBytes();

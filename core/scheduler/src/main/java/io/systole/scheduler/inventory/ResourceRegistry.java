@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Collects the resources while the inventory is being built: by index, by id, and as trees.
-final class ResourceRegister {
+final class ResourceRegistry {
     private final List<Resource> all = new ArrayList<>();
     private final List<Resource> topLevel = new ArrayList<>();
     private final Map<String, List<Resource>> byId = new HashMap<>();

@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Optional;
 
 /// Derives the [Movement]s of a resource from its operations in one transition.
-final class Movements {
+final class MovementFinder {
     private final String resource;
     private final Collection<PastOperation> operations;
     private final List<Movement> found = new ArrayList<>();
 
-    private Movements(String resource, Collection<PastOperation> operations) {
+    private MovementFinder(String resource, Collection<PastOperation> operations) {
         this.resource = resource;
         this.operations = operations;
     }
 
     static List<Movement> of(String resource, Collection<PastOperation> operations) {
-        var movements = new Movements(resource, operations);
+        var movements = new MovementFinder(resource, operations);
         movements.findMigrations();
         // A stop after a migration only cleans up the source.
         if (movements.found.isEmpty()) movements.findStartsAndStops();
@@ -44,12 +44,12 @@ final class Movements {
         for (PastOperation departure : all(Task.MIGRATE_TO)) {
             Optional<PastOperation> arrival = on(departure.target(), arrivals);
             Result result =
-                    departure.hasWorked()
+                    departure.hasSucceeded()
                             ? arrival.map(it -> result(departure, it))
                                     .orElseGet(Result.Unfinished::new)
                             : result(departure, departure);
             // A successful arrival counts, whatever the source has reported.
-            if (arrival.filter(PastOperation::hasWorked).isPresent())
+            if (arrival.filter(PastOperation::hasSucceeded).isPresent())
                 result = new Result.Done(took(departure, arrival.get()), arrival.get().pause());
             add(
                     Manner.MIGRATED,

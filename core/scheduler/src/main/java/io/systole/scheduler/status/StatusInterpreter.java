@@ -23,12 +23,12 @@ import java.util.Optional;
 
 /// Runs the steps that read a CIB's status section, in this order: the states of cluster nodes; the histories of all nodes, those
 /// of remote and guest nodes as soon as their hosts' histories show that they are up; finally the steps that need all histories.
-final class StatusReading {
+final class StatusInterpreter {
     private final InventoryBuilder inventoryBuilder;
     private final SituationBuilder builder;
     private final FencingDemands fencing;
     private final RemoteNodeConditions remoteNodes;
-    private final HistoryIdentity identity;
+    private final HistoryResolver identity;
     private final HistoryReader histories;
     private final ProbedMigrations migrations;
     private final MigrationStates states;
@@ -36,12 +36,12 @@ final class StatusReading {
     private final RecoveryRequests requests;
     private final Deque<Primitive> containersToStop = new ArrayDeque<>();
 
-    StatusReading(
+    StatusInterpreter(
             SituationBuilder builder,
             OperationHistories status,
             FailureCounts counts,
             OperationDigests digests,
-            HistoryIdentity identity) {
+            HistoryResolver identity) {
         this.builder = builder;
         this.inventoryBuilder = builder.inventoryBuilder;
         this.fencing = new FencingDemands(builder);
@@ -77,7 +77,7 @@ final class StatusReading {
         for (Resource resource : inventoryBuilder.topLevel())
             resource.forEachPrimitive(it -> builder.of(it).migrations = states.of(it));
         histories.recoverMissed();
-        histories.confirmAlarmsOfUncleanNodes();
+        histories.confirmFailuresOnUncleanNodes();
         guests.settle();
         for (Resource resource : inventoryBuilder.topLevel())
             resource.forEachPrimitive(it -> builder.of(it).unfit = builder.facts.unfit(it));
@@ -148,7 +148,7 @@ final class StatusReading {
                         node.node.attribute("shutdown"),
                         node.node.attribute("terminate"),
                         inventoryBuilder.now().getEpochSecond());
-        var assessment = membership.judge(inventoryBuilder.options());
+        var assessment = membership.assess(inventoryBuilder.options());
         node.shuttingDown = membership.shuttingDown();
         node.online = assessment.online();
         if (assessment.pending()) node.pending = true;

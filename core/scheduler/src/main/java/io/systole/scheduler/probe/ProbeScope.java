@@ -9,7 +9,7 @@ import io.systole.scheduler.situation.Situation;
 
 /// Decides on which nodes a resource may be probed, according to `enable-startup-probes` and the `resource-discovery` of
 /// location constraints.
-public record Discovery(Situation situation, Assignment assignment) {
+public record ProbeScope(Situation situation, Assignment assignment) {
 
     /// Whether the resource is probed on the node if its history there is missing.
     public boolean isProbed(Primitive resource, Node node) {

@@ -7,11 +7,11 @@ import java.util.Optional;
 /// Looks up the error of a failed migration after its history entry is gone. That entry is deleted after its backoff, so a
 /// second copy of the [MigrationReport.Failed] is kept under the key `RESOURCE>TARGET>KEY`. The copy is valid for as long as
 /// the probe that followed on the target is recorded.
-public final class LastingError {
+public final class RetainedMigrationError {
     /// The probe on the target is planned within this many transitions after the failure.
     private static final int TRANSITIONS = 5;
 
-    private LastingError() {}
+    private RetainedMigrationError() {}
 
     public static String key(RecordedMigration departure) {
         return String.join(

@@ -1,7 +1,7 @@
 package io.systole.cli.conformance;
 
 /// The four outputs that are recorded for each conformance case.
-public enum RecordedText {
+public enum OutputKind {
     SUMMARY("summary", "summary"),
     GRAPH("graph", "exp"),
     DOT("dot", "dot"),
@@ -10,7 +10,7 @@ public enum RecordedText {
     private final String word;
     private final String extension;
 
-    RecordedText(String word, String extension) {
+    OutputKind(String word, String extension) {
         this.word = word;
         this.extension = extension;
     }

@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /// Adds the `notify` operations of a clone's individual instances to the draft, between the pseudo-actions that [Notifications]
 /// has planned.
-final class NotifyWriter {
+final class InstanceNotificationPlanner {
     private static final int INFINITY = 1_000_000;
 
     private final PlanDraft draft;
@@ -28,7 +28,7 @@ final class NotifyWriter {
     private final Assignment assignment;
     private final Resource topLevel;
 
-    NotifyWriter(Planning planning, Resource topLevel) {
+    InstanceNotificationPlanner(Planning planning, Resource topLevel) {
         this.draft = planning.draft();
         this.situation = planning.situation();
         this.assignment = planning.assignment();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Finds [FalseAlarm]s in a series of operations, by the monitor that the scheduler starts once all repetitions have succeeded.
-final class FalseAlarms {
+final class FalseAlarmFinder {
 
     private record Place(String resource, NodeName host) {}
 
@@ -19,8 +19,8 @@ final class FalseAlarms {
         var place = new Place(operation.resource(), operation.host());
         if (operation.isMovement()) open.remove(place);
         if (!operation.isRecurring() || operation.isPending()) return Optional.empty();
-        if (!operation.hasWorked()) open.putIfAbsent(place, operation);
-        if (!operation.hasWorked() || !endsAlarm(operation)) return Optional.empty();
+        if (!operation.hasSucceeded()) open.putIfAbsent(place, operation);
+        if (!operation.hasSucceeded() || !endsAlarm(operation)) return Optional.empty();
         return Optional.ofNullable(open.remove(place))
                 .map(alarm ->
                         new FalseAlarm(

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Finds the [ClusterEvent]s between one CIB and the next. Pass it each CIB in order, from one thread at a time.
-public final class ClusterEvents {
+public final class ClusterEventFinder {
     /// How much the clocks of two hosts may differ.
     private static final Duration DIFFERENCE = Duration.ofSeconds(10);
 
@@ -32,7 +32,7 @@ public final class ClusterEvents {
     private final Map<String, String> unexplained = new HashMap<>();
 
     /// @param now by the cluster's clock
-    public ClusterEvents(Element first, Instant now) {
+    public ClusterEventFinder(Element first, Instant now) {
         changes = new ClusterChanges(first, now);
         beginning = now.minus(DIFFERENCE);
         last = first;
@@ -92,12 +92,12 @@ public final class ClusterEvents {
     private ClusterEvent wentDown(HostEvent event, Instant now) {
         boolean awaitsFencing =
                 event.what() == HostEvent.Kind.LOST
-                        && Scheduler.observe(CibReader.understand(last), now).isFencingEnabled();
+                        && Scheduler.observe(CibReader.fromTree(last), now).isFencingEnabled();
         return new ClusterEvent.WentDown(event.host(), event.resources(), awaitsFencing);
     }
 
     private Optional<ClusterEvent> eventOf(PastOperation operation) {
-        if (operation.hasWorked()) return success(operation);
+        if (operation.hasSucceeded()) return success(operation);
         boolean isProbe = operation.is(Task.MONITOR) && !operation.isRecurring();
         if (!operation.isPending() && !isProbe) return failure(operation);
         return operation.is(Task.MIGRATE_TO)

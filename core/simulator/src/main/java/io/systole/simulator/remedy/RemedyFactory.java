@@ -26,11 +26,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Creates each kind of [Remedy], with its description and its commands. A method returns an empty stream if no command would
-/// accept the name. Other packages use it to propose changes to [Advisor#check].
-public final class Remedies {
+/// accept the name. Other packages use it to propose changes to [Advisor#confirm].
+public final class RemedyFactory {
     private final ConfiguredIds configured;
 
-    Remedies(ConfiguredIds configured) {
+    RemedyFactory(ConfiguredIds configured) {
         this.configured = configured;
     }
 
@@ -39,7 +39,7 @@ public final class Remedies {
     }
 
     /// Creates a remedy that has no command, and must be carried out by hand.
-    static Stream<Remedy> byHand(String action, Harm harm, Change change) {
+    static Stream<Remedy> manual(String action, Harm harm, Change change) {
         return of(action, harm, Commands.NONE, change);
     }
 
@@ -227,7 +227,7 @@ public final class Remedies {
         if (!configured.requests(resource).equals(List.of(request.id())))
             return delete(request.id(), Harm.NONE);
         String own =
-                configured.resources().movable(resource).equals(Optional.of(resource))
+                configured.resources().movableId(resource).equals(Optional.of(resource))
                         ? "systole unpin {0}"
                         : "";
         return of(
@@ -292,7 +292,7 @@ public final class Remedies {
     private Stream<String> movable(String resource, NodeName node) {
         return configured
                 .resources()
-                .movable(resource)
+                .movableId(resource)
                 .filter(_ -> configured.hosts().contains(node))
                 .stream();
     }
@@ -450,7 +450,7 @@ public final class Remedies {
                 hosts.isEmpty()
                         ? "enough hosts"
                         : hosts.stream().map(NodeName::value).collect(joining(" and "));
-        return byHand(
+        return manual(
                 "bring " + names + " back into the cluster" + (isQuorum ? ", for the quorum" : ""),
                 Harm.SETTING,
                 new Change.Events(events));
@@ -458,7 +458,7 @@ public final class Remedies {
 
     /// Restarts Pacemaker on a host that has left the cluster in maintenance, with its resources running.
     static Stream<Remedy> rejoin(NodeName host) {
-        return byHand(
+        return manual(
                 "start Pacemaker on " + host,
                 Harm.NONE,
                 new Change.Events(List.of(new Modification.NodeUp(host.value()))));
@@ -491,7 +491,7 @@ public final class Remedies {
                         .toList();
         return hosts.isEmpty()
                 ? Stream.empty()
-                : byHand(
+                : manual(
                         "declare the capacity of %s, as the utilization %s"
                                 .formatted(NameList.and(hosts), NameList.and(names)),
                         Harm.NONE,
@@ -513,11 +513,11 @@ public final class Remedies {
                 };
         return repair.isEmpty()
                 ? Stream.empty()
-                : byHand(repair.formatted(attribute.node(), attribute.name()), Harm.NONE, change);
+                : manual(repair.formatted(attribute.node(), attribute.name()), Harm.NONE, change);
     }
 
     static Stream<Remedy> waitUntil(Optional<Instant> time) {
         return time.stream()
-                .flatMap(it -> byHand("wait until " + it, Harm.SETTING, new Change.Later(it)));
+                .flatMap(it -> manual("wait until " + it, Harm.SETTING, new Change.Later(it)));
     }
 }

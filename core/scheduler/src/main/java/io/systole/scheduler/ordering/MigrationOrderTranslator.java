@@ -24,10 +24,10 @@ import java.util.List;
 ///
 /// If both migrate, the first arrives before the second leaves. If only the second migrates, it leaves after the first
 /// has started or stopped. Requirements and gates still apply to the starts and stops only.
-final class LiveEquivalents {
+final class MigrationOrderTranslator {
     private final Situation situation;
 
-    LiveEquivalents(Situation situation) {
+    MigrationOrderTranslator(Situation situation) {
         this.situation = situation;
     }
 

@@ -17,7 +17,7 @@ import java.util.Map;
 
 /// Finds the operations in a CIB that no earlier CIB has shown. After each DC election the hosts erase their histories and write
 /// them again, partly under other ids, so comparing two CIBs would report old operations as new.
-public final class NewOperations {
+public final class NewOperationFinder {
     /// How many operations of each [Kind] are remembered. A history has only a few entries for the same task.
     private static final int REMEMBERED = 6;
 

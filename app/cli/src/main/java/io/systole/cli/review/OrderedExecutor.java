@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /// Runs tasks on a thread pool, and passes their results to a consumer on the calling thread, in submission order. Only a few
 /// tasks are pending at a time.
-final class OrderedWork<T> implements AutoCloseable {
+final class OrderedExecutor<T> implements AutoCloseable {
     /// More threads would only wait for the one that takes the results.
     private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
 
@@ -21,7 +21,7 @@ final class OrderedWork<T> implements AutoCloseable {
     private final Deque<CompletableFuture<T>> pending = new ArrayDeque<>();
     private final Consumer<T> consumer;
 
-    OrderedWork(Consumer<T> consumer) {
+    OrderedExecutor(Consumer<T> consumer) {
         this.consumer = consumer;
     }
 

@@ -16,15 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// The real [Programs]: starts child processes, and reads node attributes directly from Pacemaker's attribute daemon.
-final class ProgramsOfThisHost implements Programs {
+final class LocalPrograms implements Programs {
     /// One connection serves the whole process.
     private static final AttributeDaemon ATTRIBUTES =
             new AttributeDaemon(
                     AttributeDaemon.SERVICE,
                     () ->
                             HeaderLayout.of(
-                                    new PacemakerTools(new ProgramsOfThisHost())
-                                            .installedVersion()));
+                                    new PacemakerTools(new LocalPrograms()).installedVersion()));
 
     @Override
     public Optional<Map<String, String>> nodeAttribute(String name) {

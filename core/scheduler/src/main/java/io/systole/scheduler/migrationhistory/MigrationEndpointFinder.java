@@ -15,13 +15,13 @@ import java.util.Set;
 ///
 /// In Pacemaker every node reports on an instance of its own. An instance that has migrated then counts as an
 /// additional one, while the original instance still counts as running on the source.
-public record MigrationEndpoints(Policy policy, OperationHistories status) {
+public record MigrationEndpointFinder(Policy policy, OperationHistories status) {
     /// Returns the other end of the node's only unfinished migration of a resource with this name.
     public Optional<String> otherEnd(String name, String node) {
         if (!policy.has(Behavior.MATCH_MIGRATION_HALVES)) return Optional.empty();
         Set<String> ends = new HashSet<>();
         for (RecordedMigration attempt : status.migrations(name))
-            if (attempt.namesBothNodes() && attempt.isEnd(node) && isOpen(attempt, name))
+            if (attempt.namesBothNodes() && attempt.involves(node) && isOpen(attempt, name))
                 ends.add(attempt.leaves(node) ? attempt.target() : attempt.source());
         return ends.size() == 1 ? Optional.of(ends.iterator().next()) : Optional.empty();
     }

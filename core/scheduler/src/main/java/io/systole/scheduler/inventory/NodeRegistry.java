@@ -19,19 +19,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Collects the nodes and their attributes while the inventory is being built, in natural name order.
-final class NodeRegister {
+final class NodeRegistry {
     private final RuleContext context;
     private final ClusterOptions options;
-    private final String coordinatorId;
+    private final String dcId;
     private final List<Node> ordered = new ArrayList<>();
     private final Map<String, Node> byName = new HashMap<>();
     private final Map<String, Node> byId = new HashMap<>();
-    private @Nullable Node coordinator;
+    private @Nullable Node dc;
 
-    NodeRegister(Cib cib, ClusterOptions options, RuleContext context) {
+    NodeRegistry(Cib cib, ClusterOptions options, RuleContext context) {
         this.context = context;
         this.options = options;
-        this.coordinatorId = cib.attribute("dc-uuid", "");
+        this.dcId = cib.attribute("dc-uuid", "");
         read(cib.configuration().nodes());
     }
 
@@ -95,8 +95,8 @@ final class NodeRegister {
         return Optional.ofNullable(byId.get(folded(id)));
     }
 
-    Optional<Node> coordinator() {
-        return Optional.ofNullable(coordinator);
+    Optional<Node> dc() {
+        return Optional.ofNullable(dc);
     }
 
     /// Transient attributes replace existing ones. Transient utilization only adds missing values.
@@ -114,12 +114,10 @@ final class NodeRegister {
         var attributes = node.mutableAttributes();
         attributes.put("#uname", node.name().value());
         attributes.put("#id", node.id());
-        if (coordinator == null
-                && !coordinatorId.isEmpty()
-                && node.id().equalsIgnoreCase(coordinatorId)) {
-            coordinator = node;
+        if (dc == null && !dcId.isEmpty() && node.id().equalsIgnoreCase(dcId)) {
+            dc = node;
         }
-        attributes.put("#is_dc", node == coordinator ? "true" : "false");
+        attributes.put("#is_dc", node == dc ? "true" : "false");
         options.raw("cluster-name").ifPresent(name -> attributes.put("#cluster-name", name));
     }
 

@@ -13,12 +13,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Checks for `systole doctor` whether the VMs of each host would fit into the memory of the other hosts.
-final class RoomCheck {
-    private RoomCheck() {}
+final class CapacityDiagnostic {
+    private CapacityDiagnostic() {}
 
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         List<HostStatus> hosts = cluster.status().hosts();
-        List<PlacedResource> vms = cluster.status().machines();
+        List<PlacedResource> vms = cluster.status().vms();
         // If the scheduler counts memory, the simulated host losses cover this.
         if (MemoryShortage.isPrevented(cluster.snapshot()) || vms.isEmpty()) return;
         var needs = needs(cluster);
@@ -27,7 +27,7 @@ final class RoomCheck {
         Optional<Fix> fix =
                 hasCapacities
                         ? cluster.advisor()
-                                .check(it -> it.option("placement-strategy", "balanced"))
+                                .confirm(it -> it.option("placement-strategy", "balanced"))
                                 .filter(it -> it.consequences().interruptions().isEmpty())
                         : Optional.empty();
         NextStep next = NextStep.of(fix);
@@ -70,7 +70,7 @@ final class RoomCheck {
     private static List<String> needs(DiagnosisContext cluster) {
         var names =
                 CibValues.entries(cluster.document(), "resources")
-                        .flatMap(RoomCheck::utilization)
+                        .flatMap(CapacityDiagnostic::utilization)
                         .distinct()
                         .sorted()
                         .toList();
@@ -78,7 +78,7 @@ final class RoomCheck {
     }
 
     private static Stream<String> utilization(Element owner) {
-        return owner.everything()
+        return owner.selfAndDescendants()
                 .filter(it -> it.is("utilization"))
                 .flatMap(it -> it.children("nvpair"))
                 .map(it -> it.attribute("name", ""));
@@ -87,7 +87,7 @@ final class RoomCheck {
     private static List<String> capacities(DiagnosisContext cluster, HostStatus host) {
         return CibValues.entries(cluster.document(), "nodes")
                 .filter(it -> host.name().isSame(it.attribute("uname", it.id())))
-                .flatMap(RoomCheck::utilization)
+                .flatMap(CapacityDiagnostic::utilization)
                 .toList();
     }
 }

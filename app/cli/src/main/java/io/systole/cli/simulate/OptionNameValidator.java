@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 /// Validates that the nodes and resources named in the options of `systole simulate` exist.
 ///
 /// For options in which `crm_simulate` accepts any name, an unknown one causes only a warning.
-final class KnownNames {
+final class OptionNameValidator {
     private final List<String> nodes;
     private final List<String> resources;
 
-    KnownNames(Observation before) {
+    OptionNameValidator(Observation before) {
         nodes = before.nodes().stream().map(node -> node.value()).toList();
         resources = before.resources();
     }

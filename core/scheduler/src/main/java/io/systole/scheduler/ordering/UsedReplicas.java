@@ -19,12 +19,13 @@ import java.util.stream.Stream;
 ///
 /// If that replica keeps running, neither the failure of another nor its return is a reason to restart the resource. Pacemaker
 /// restarts it, because it treats the bundle as one resource.
-record ReplicaOrders(Situation situation, Assignment assignment) {
+record UsedReplicas(Situation situation, Assignment assignment) {
     /// Returns the operations of the one replica that the dependant relies on, which keeps running where the dependant will be.
     /// Returns none if there is no such replica; the dependant then depends on the whole bundle.
     List<Event> reliedOn(Event bundle, Event dependant) {
         if (!(bundle.resource() instanceof Bundle supplier)) return List.of();
-        if (!(dependant.resource() instanceof Primitive user) || !goesOn(user)) return List.of();
+        if (!(dependant.resource() instanceof Primitive user) || !keepsRunning(user))
+            return List.of();
         Node home = situation.of(user).active().getFirst();
         Node target = assignment.node(user).orElseThrow();
         boolean usesItsOwn = supplier.replicas().stream().anyMatch(it -> isOn(it, home));
@@ -57,7 +58,7 @@ record ReplicaOrders(Situation situation, Assignment assignment) {
                 .toList();
     }
 
-    private boolean goesOn(Primitive user) {
+    private boolean keepsRunning(Primitive user) {
         var activity = situation.of(user);
         return stays(user)
                 || (user.isMigratable()

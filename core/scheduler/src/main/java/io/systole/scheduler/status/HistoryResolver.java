@@ -9,7 +9,7 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.MigrationEndpoints;
+import io.systole.scheduler.migrationhistory.MigrationEndpointFinder;
 import io.systole.scheduler.situation.ResourceActivity;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,9 +21,9 @@ import java.util.function.Function;
 
 /// Finds the resource or clone instance that a history belongs to. This is needed because each node has its own names for the
 /// instances of anonymous clones.
-final class HistoryIdentity {
+final class HistoryResolver {
     private final SituationBuilder builder;
-    private final MigrationEndpoints endpoints;
+    private final MigrationEndpointFinder endpoints;
     private final Map<String, List<Primitive>> byHistoryId = new HashMap<>();
 
     private final List<Migration> migrations = new ArrayList<>();
@@ -31,7 +31,7 @@ final class HistoryIdentity {
     /// An instance, or a member of it, is migrating between two nodes, and both report on it.
     private record Migration(Clone owner, Resource instance, Set<Node> ends) {}
 
-    HistoryIdentity(SituationBuilder builder, MigrationEndpoints endpoints) {
+    HistoryResolver(SituationBuilder builder, MigrationEndpointFinder endpoints) {
         this.builder = builder;
         this.endpoints = endpoints;
     }
