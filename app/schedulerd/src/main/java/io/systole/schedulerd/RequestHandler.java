@@ -109,7 +109,7 @@ final class RequestHandler {
         transition++;
         Instant now = clock.instant();
         Element document = request.document();
-        List<Problem> refusals = CibReader.refusals(document, "the document");
+        List<Problem> refusals = CibReader.refusals(document, "the CIB");
 
         Optional<String> awaited = absences.awaited(document, now);
         if (awaited.isPresent())

@@ -175,6 +175,11 @@ final class FakeCluster implements Cluster, PastCibs {
         return ClusterReply.ACCEPTED;
     }
 
+    @Override
+    public ClusterReply cleanUp(String resource, NodeName host) {
+        return cleanUp(resource + " on " + host);
+    }
+
     // ---- The past.
 
     @Override

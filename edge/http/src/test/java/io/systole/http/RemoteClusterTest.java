@@ -1,6 +1,7 @@
 package io.systole.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -166,6 +167,18 @@ class RemoteClusterTest {
             assertEquals(List.of(), server.cluster.deeds);
             assertEquals(ClusterReply.ACCEPTED, remote.cleanUpDespiteRisk("web", Optional.empty()));
             assertEquals(List.of("clean up web"), server.cluster.deeds);
+        }
+    }
+
+    @Test
+    void aCleanUpOnOneHostLeavesTheOthersAlone() throws Exception {
+        try (var server = TestServer.open();
+                var remote = RemoteCluster.connect(server(server, "anna", _ -> false))) {
+            remote.cleanUp("db", new NodeName("kvm2"));
+            remote.cleanUpDespiteRisk("db", Optional.of(new NodeName("kvm3")));
+            assertFalse(remote.cleanUp("db", new NodeName("nowhere")).isAccepted());
+            assertEquals(
+                    List.of("clean up db on kvm2", "clean up db on kvm3"), server.cluster.deeds);
         }
     }
 

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
-/// Generates `pe-input` files of a cluster with 4 hosts and 50 VMs for `bench/review.sh`: `GeneratePast COUNT bz2|gz FOLDER`.
+/// Generates `pe-input` files of a cluster with 4 hosts and 50 VMs for `bench/review.sh`: `GeneratePast COUNT bz2|gz DIRECTORY`.
 ///
 /// One round is simulated under the `pacemaker` policy, and then repeated with later times: each host is drained, with a failed
 /// migration, a crashed VM and cleanups in between.
@@ -65,7 +65,7 @@ public final class GeneratePast {
 
     public static void main(String[] arguments) throws IOException {
         if (arguments.length != 3) {
-            System.err.println("usage: GeneratePast COUNT bz2|gz FOLDER");
+            System.err.println("usage: GeneratePast COUNT bz2|gz DIRECTORY");
             System.exit(64);
         }
         Path directory = Files.createDirectories(Path.of(arguments[2]));

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Sends the messages of [WriteRequests] to the running scheduler daemon, as a controller does: `SendRequests FOLDER PAUSE`.
+/// Sends the messages of [WriteRequests] to the running scheduler daemon, as a controller does: `SendRequests DIRECTORY PAUSE`.
 /// Prints a line for each answer, with the time in milliseconds and the number of steps in its graph.
 ///
 /// A controller executes a graph before its next request, so a pause of `PAUSE` milliseconds follows each answer.
@@ -27,7 +27,7 @@ public final class SendRequests {
     public static void main(String[] arguments)
             throws IOException, MalformedMessageException, InterruptedException {
         if (arguments.length != 2) {
-            System.err.println("usage: SendRequests FOLDER PAUSE");
+            System.err.println("usage: SendRequests DIRECTORY PAUSE");
             System.exit(64);
         }
         try (var daemon = new IpcClient("pengine", BUFFER_SIZE);

@@ -32,7 +32,7 @@ public final class TransportTiming {
         }
         long decompressed = System.nanoTime();
         System.out.printf(
-                "  a question of %.1f MB: packing %.0f ms, transport %.1f ms, unpacking %.0f ms%n",
+                "  a request of %.1f MB: compression %.0f ms, transport %.1f ms, decompression %.0f ms%n",
                 text.length() / 1e6,
                 (compressed - start) / 1e6,
                 transport(frame, MessageWriter.receipt(message)) / 1e6,

@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 
 /// Writes the scheduler requests that a controller would send on an eventful day, as messages for [SendRequests]:
-/// `WriteRequests HOSTS VMS FOLDER`. There is a directory for each policy.
+/// `WriteRequests HOSTS VMS DIRECTORY`. There is a directory for each policy.
 ///
 /// Each CIB is the previous one with its plan carried out and the next event applied.
 public final class WriteRequests {
@@ -28,7 +28,7 @@ public final class WriteRequests {
 
     public static void main(String[] arguments) throws IOException {
         if (arguments.length != 3) {
-            System.err.println("usage: WriteRequests HOSTS VMS FOLDER");
+            System.err.println("usage: WriteRequests HOSTS VMS DIRECTORY");
             System.exit(64);
         }
         var shape = ClusterShape.of(Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]));

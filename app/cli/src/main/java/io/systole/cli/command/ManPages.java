@@ -14,10 +14,10 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// `systole __man FOLDER`: generates the manual pages from the definitions that `--help` uses. The package build runs it.
+/// `systole __man DIRECTORY`: generates the manual pages from the definitions that `--help` uses. The package build runs it.
 public final class ManPages extends Command {
     private final Options.Value<Path> directory =
-            options.positional("1", Path.class, "FOLDER", "Where to write them.");
+            options.positional("1", Path.class, "DIRECTORY", "Where to write them.");
 
     public ManPages() {
         options.addTo(command().name("__man"));

@@ -167,4 +167,9 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     public ClusterReply cleanUp(String resource) {
         return withLock(() -> cluster.cleanUp(resource));
     }
+
+    @Override
+    public ClusterReply cleanUp(String resource, NodeName host) {
+        return withLock(() -> cluster.cleanUp(resource, host));
+    }
 }

@@ -41,7 +41,7 @@ final class HistoryOptions {
                 options.named("--journal")
                         .value(
                                 Path.class,
-                                "FOLDER",
+                                "DIRECTORY",
                                 "Another host's history, copied from its "
                                         + Journal.DEFAULT_DIRECTORY
                                         + ".");

@@ -38,6 +38,7 @@ public final class CleanupCommand extends ClusterCommand {
                 Stream.concat(
                                 ExitCodes.QUERY.stream(),
                                 Stream.of(
+                                        " 1:refused by the cluster",
                                         "10:with --plan: the clean-up has no known risk",
                                         "11:a VM could be started twice, and --yes is missing"))
                         .sorted()

@@ -3,10 +3,17 @@ package io.systole.cli.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
+import io.systole.model.Task;
+import io.systole.simulated.Fault;
+import io.systole.simulated.Faults;
+import io.systole.simulated.SimulatedCluster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +52,84 @@ class DoctorTest extends SimulatedCommands {
         cluster.runTo(cluster.now().plus(Duration.ofDays(7)));
         type("doctor");
         assertFalse(out.contains("alarm"), out);
+    }
+
+    @Test
+    void theSettingsOfAGroupCountForItsVms() {
+        Element meta =
+                Element.of("meta_attributes", "id", "pair-meta")
+                        .adding(
+                                Element.of(
+                                        "nvpair",
+                                        "id",
+                                        "pair-keep",
+                                        "name",
+                                        "on-change",
+                                        "value",
+                                        "keep"));
+        cluster =
+                started(document ->
+                        document.changingChild(
+                                "configuration",
+                                configuration ->
+                                        configuration
+                                                .changingChild(
+                                                        "constraints",
+                                                        it -> it.withChildren(List.of()))
+                                                .changingChild(
+                                                        "resources",
+                                                        resources -> {
+                                                            Element group =
+                                                                    Element.of(
+                                                                                    "group", "id",
+                                                                                    "pair")
+                                                                            .adding(meta);
+                                                            var others = new ArrayList<Element>();
+                                                            for (Element it : resources.children())
+                                                                if (it.id().startsWith("domU"))
+                                                                    group = group.adding(it);
+                                                                else others.add(it);
+                                                            return resources
+                                                                    .withChildren(others)
+                                                                    .adding(group);
+                                                        })));
+        assertEquals(0, type("doctor"), () -> out + err);
+        assertFalse(out.contains("on-change is not set"), out);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20m, false", "90s, true"})
+    void aMigrationIsComparedWithTheDefaultTimeoutOfOperations(String timeout, boolean isTight) {
+        Element defaults =
+                Element.of("op_defaults")
+                        .adding(
+                                Element.of("meta_attributes", "id", "operations")
+                                        .adding(
+                                                Element.of(
+                                                        "nvpair", "id", "limit", "name", "timeout",
+                                                        "value", timeout)));
+        Faults slowMigration =
+                (call, _) ->
+                        Optional.<Fault>of(new Fault.Slow(Duration.ofMinutes(1)))
+                                .filter(_ -> call.action().equals(Task.MIGRATE_TO));
+        cluster =
+                new SimulatedCluster(
+                        withoutMigrateTo(cluster.document())
+                                .changingChild("configuration", it -> it.adding(defaults)),
+                        SimulatedCluster.Setup.usual(1).with(slowMigration));
+        cluster.powerOn();
+        cluster.runTo(cluster.now().plusSeconds(300));
+        type("migrate domU1 xen2");
+        type("doctor");
+        assertEquals(isTight, out.contains("The last live migration of domU1"), out);
+    }
+
+    private static Element withoutMigrateTo(Element element) {
+        return element.withChildren(
+                element.children().stream()
+                        .filter(it -> !it.attribute("name", "").equals("migrate_to"))
+                        .map(DoctorTest::withoutMigrateTo)
+                        .toList());
     }
 
     @Test

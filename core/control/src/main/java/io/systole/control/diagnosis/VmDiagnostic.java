@@ -1,7 +1,5 @@
 package io.systole.control.diagnosis;
 
-import io.systole.cib.config.NameValue;
-import io.systole.cib.config.NameValueBlock;
 import io.systole.cib.config.OperationDefinition;
 import io.systole.cib.config.ResourceDefinition;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
@@ -13,7 +11,6 @@ import io.systole.control.report.VmFinding;
 import io.systole.control.status.NextStep;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ServiceCheck;
-import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
@@ -39,22 +36,19 @@ import java.util.stream.Stream;
 /// migration timeout.
 final class VmDiagnostic {
 
-    /// Pacemaker's default timeout of an operation.
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
-
     /// The most VMs for which a fix is simulated. Each takes several runs of the scheduler.
     private static final int MAX_SIMULATED_VMS = 5;
 
     private final DiagnosisContext cluster;
     private final PacemakerVersion pacemaker;
-    private final List<NameValueBlock> defaults;
+
     private final List<PrimitiveDefinition> vms = new ArrayList<>();
 
     private VmDiagnostic(DiagnosisContext cluster) {
         this.cluster = cluster;
         var configuration = cluster.snapshot().cib().configuration();
         this.pacemaker = cluster.snapshot().cib().pacemaker();
-        this.defaults = configuration.resourceDefaults();
+
         configuration.resources().forEach(this::collect);
     }
 
@@ -86,12 +80,7 @@ final class VmDiagnostic {
     }
 
     private Optional<String> setting(PrimitiveDefinition vm, String name) {
-        return Stream.of(vm.metaAttributes(), defaults)
-                .flatMap(List::stream)
-                .flatMap(block -> block.pairs().stream())
-                .filter(pair -> pair.name().equals(name))
-                .map(NameValue::value)
-                .findFirst();
+        return cluster.snapshot().observe().metaAttribute(vm.id(), name);
     }
 
     private boolean allowsMigration(PrimitiveDefinition vm) {
@@ -314,12 +303,7 @@ final class VmDiagnostic {
                 vm.operations().stream()
                         .filter(it -> it.attribute("name", "").equals("migrate_to"))
                         .findFirst();
-        Duration limit =
-                operation
-                        .flatMap(it -> it.attribute("timeout"))
-                        .flatMap(Interval::parse)
-                        .map(Interval::toDuration)
-                        .orElse(DEFAULT_TIMEOUT);
+        Duration limit = cluster.snapshot().observe().timeout(vm.id(), Task.MIGRATE_TO);
         if (took.multipliedBy(3).compareTo(limit.multipliedBy(2)) <= 0) return;
         String id = operation.map(it -> it.attribute("id", "")).orElse(vm.id() + "-migrate_to");
         found.accept(

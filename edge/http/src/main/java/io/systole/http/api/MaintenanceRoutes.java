@@ -120,7 +120,7 @@ record MaintenanceRoutes(
                                 this::begin)
                         .with(Route.FORCE),
                 control("pause", "Begin with no further host", it -> it.make(Action.PAUSE)),
-                Route.change(Verb.POST, PATH + "/resume", "Go on after a pause", this::resume)
+                Route.change(Verb.POST, PATH + "/resume", "Continue after a pause", this::resume)
                         .with(ACCEPT),
                 control("skip", "Leave out the present host", it -> it.make(Action.SKIP)),
                 control("abort", "Leave out all hosts that remain", it -> it.make(Action.ABORT)),

@@ -59,7 +59,7 @@ final class Metrics {
                 status.loads(),
                 HostLoad::memory);
         metrics.add("event_readers", "Connections that wait for events", feed.readers());
-        metrics.add("questions", "Questions that wait for the scheduler", executor.waiting());
+        metrics.add("questions", "Requests that wait for the scheduler", executor.waiting());
         metrics.add(
                 "state_seconds",
                 "How long it took to find out the state of the cluster",

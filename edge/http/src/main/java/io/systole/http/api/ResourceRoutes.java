@@ -73,7 +73,7 @@ record ResourceRoutes(
                                 RESOURCE + "{id}/cleanup",
                                 "Clear the failures of a resource, and probe it again",
                                 this::cleanUp)
-                        .with(ACCEPT),
+                        .with(ACCEPT, "host"),
                 Route.change(
                                 Verb.PUT,
                                 PIN_PATH,
@@ -81,7 +81,11 @@ record ResourceRoutes(
                                 "Keep a VM on a host, or away from it",
                                 this::pin)
                         .with(ACCEPT),
-                Route.change(Verb.DELETE, PIN_PATH, "End all wishes for a VM", this::unpin)
+                Route.change(
+                                Verb.DELETE,
+                                PIN_PATH,
+                                "Remove the constraints of pin and avoid",
+                                this::unpin)
                         .with(ACCEPT));
     }
 
@@ -147,14 +151,17 @@ record ResourceRoutes(
         boolean isReleased =
                 ResourceRelease.resources(cluster.document()).contains(call.pathParameter("id"));
         String id = isReleased ? call.pathParameter("id") : startable(call);
+        Optional<NodeName> host =
+                call.query("host").map(it -> NameValidator.host(cluster.document(), it));
         if (call.query(ACCEPT).filter("true"::equals).isEmpty())
             CleanUpRisk.of(feed.present(), id)
                     .ifPresent(risk -> {
                         throw Refusal.needsConsent("It could start a VM twice", risk);
                     });
-        RequestSubmitter.check(cluster.cleanUp(id));
+        RequestSubmitter.check(
+                host.map(it -> cluster.cleanUp(id, it)).orElseGet(() -> cluster.cleanUp(id)));
         changes.dismissFailedChecks(call, id);
-        RequestSubmitter.log(call, "systole cleanup " + id);
+        RequestSubmitter.log(call, "systole cleanup " + id + host.map(it -> " " + it).orElse(""));
         return new Accepted(RESOURCE + id);
     }
 

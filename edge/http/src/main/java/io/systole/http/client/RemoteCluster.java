@@ -209,13 +209,27 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     @Override
     public ClusterReply cleanUp(String resource) {
-        return server.post("/v1/resources/%s/cleanup".formatted(escaped(resource)), "");
+        return cleanUp(resource, Optional.empty(), false);
+    }
+
+    @Override
+    public ClusterReply cleanUp(String resource, NodeName host) {
+        return cleanUp(resource, Optional.of(host), false);
     }
 
     @Override
     public ClusterReply cleanUpDespiteRisk(String resource, Optional<NodeName> host) {
+        return cleanUp(resource, host, true);
+    }
+
+    private ClusterReply cleanUp(String resource, Optional<NodeName> host, boolean isRiskAccepted) {
         return server.post(
-                "/v1/resources/%s/cleanup?acceptOutages=true".formatted(escaped(resource)), "");
+                "/v1/resources/%s/cleanup?acceptOutages=%s%s"
+                        .formatted(
+                                escaped(resource),
+                                isRiskAccepted,
+                                host.map(it -> "&host=" + escaped(it.value())).orElse("")),
+                "");
     }
 
     static String query(Disclosure disclosure) {

@@ -66,7 +66,7 @@ public record SchedulerRequest(
         if (message.text().length() > limits.bytes())
             return unparsed(message, "it is " + limits.excess());
         try (var in = message.text().openAhead()) {
-            return switch (XmlTreeReader.parse(in, "the question", limits)) {
+            return switch (XmlTreeReader.parse(in, "the request", limits)) {
                 case XmlTreeReader.Parsed.Broken(var problem) -> unparsed(message, problem.what());
                 case XmlTreeReader.Parsed.Tree(var root) -> read(root);
             };

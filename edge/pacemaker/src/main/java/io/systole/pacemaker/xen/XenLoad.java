@@ -55,7 +55,7 @@ public final class XenLoad {
 
     private static long number(String text, String name) throws IOException {
         var line = Pattern.compile("(?m)^" + name + " *: (\\d{1,12})$").matcher(text);
-        if (!line.find()) throw new IOException("`xl info` does not tell " + name);
+        if (!line.find()) throw new IOException("`xl info` does not report " + name);
         return Long.parseLong(line.group(1));
     }
 }
