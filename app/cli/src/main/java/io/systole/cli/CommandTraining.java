@@ -17,9 +17,9 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The training run for the JVM's AOT cache, made when the package is built. It runs the everyday commands on the example
-/// `office`, whose file is the argument, so that the JVM records what they load at startup. It does not touch this host's
-/// cluster.
+/// The training run for the JVM's AOT cache, made when the package is built. It runs the everyday commands, so that the JVM
+/// records the classes that they load. The argument is the CIB file of the example cluster `office`. The run does not touch this
+/// host's cluster.
 public final class CommandTraining {
     private static final String TYPED =
             """

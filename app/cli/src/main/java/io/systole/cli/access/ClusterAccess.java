@@ -19,7 +19,7 @@ public interface ClusterAccess {
     /// @throws Failure if no cluster answers
     OperatedCluster connect();
 
-    /// Returns the output of a query from a process that already has the cluster's state, if there is one.
+    /// Returns the output of a query from the local `systoled`, which already has the cluster's state; empty if unavailable.
     default Optional<String> output(OutputRequest request) {
         return Optional.empty();
     }
@@ -29,7 +29,7 @@ public interface ClusterAccess {
         return connect().document();
     }
 
-    /// Returns the scheduler of each online host. Only a command that runs on a host can query them.
+    /// Returns the scheduler of each online host. The list is empty unless the command runs on a host of the cluster.
     default Reported<List<InstalledScheduler>> schedulers() {
         return new Reported.Known<>(List.of());
     }

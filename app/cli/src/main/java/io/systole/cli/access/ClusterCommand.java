@@ -61,7 +61,7 @@ public abstract class ClusterCommand extends Command {
         throw new Failure(Failure.NO_INPUT, NameLookup.unknownVm(cluster.document(), name, known));
     }
 
-    /// Returns the VM's name if it is known, for a command that takes a host after the VM. Detects swapped arguments.
+    /// Validates and returns the VM's name, for a command with the arguments `VM HOST`. Reports if the two are swapped.
     public final String vm(
             OperatedCluster cluster, Value<String> name, Value<String> host, List<String> known) {
         String given = name.given().orElseThrow();

@@ -20,8 +20,8 @@ record KnownServers(String server) {
         return directory.resolve("systole").resolve("servers");
     }
 
-    /// Returns whether the fingerprint is trusted, and prompts the user for a new one. Without a terminal, a new one must be in
-    /// `SYSTOLE_FINGERPRINT`.
+    /// Returns whether the fingerprint is trusted. The user is asked to accept an unknown fingerprint; without a terminal, it
+    /// must be given in `SYSTOLE_FINGERPRINT`.
     boolean isKnown(String fingerprint) {
         if (fingerprint.equalsIgnoreCase(System.getenv("SYSTOLE_FINGERPRINT"))) return true;
         try {

@@ -58,6 +58,7 @@ final class LocalUser {
         }
     }
 
+    /// Derives the role without `systoled`, from the user's groups and the ACLs that the user can see in the CIB.
     private UserRole roleByVisibleLists() {
         try {
             Set<String> groups = HostGroups.of(name);

@@ -15,7 +15,7 @@ public final class CompletionCommand extends Command {
         zsh
     }
 
-    /// Maps the labels of arguments that take a host or VM to the argument of `systole __names` that lists them.
+    /// Maps an argument's label to the query that lists its values: `HOST` is completed from `systole __names hosts`.
     private static final Map<String, String> NAMES =
             Map.of("HOST", "hosts", "VM", "vms", "VM|HOST", "all");
 
@@ -52,7 +52,7 @@ public final class CompletionCommand extends Command {
 
     /// Returns the values that a shell may complete, or null if there are none.
     ///
-    /// Names of hosts and VMs are queried when Tab is pressed, so the label is returned as their placeholder.
+    /// For hosts and VMs it returns only a placeholder such as `@HOST`, because the script queries the names when Tab is pressed.
     static @Nullable Iterable<String> candidates(Class<?> type, String label) {
         if (type == Policy.class) return PolicyConverter.KNOWN;
         return type == String.class && (NAMES.containsKey(label) || label.equals("FILE"))
@@ -60,7 +60,7 @@ public final class CompletionCommand extends Command {
                 : null;
     }
 
-    /// The script works in both shells.
+    /// Prints the script, which is the same for bash and zsh.
     @Override
     public Integer call() {
         String script = AutoComplete.bash("systole", command().commandLine().getParent());

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// The options `--tool` and `--verbose` of commands that suggest fixes. With the terminal's width they make a [Display].
+/// The options `--tool` and `--verbose` of commands that suggest fixes. Their values and the terminal's width make up a
+/// [Display].
 public record DisplayOptions(Options.Value<Tool> tool, BooleanSupplier isVerbose) {
     public static DisplayOptions of(Options options) {
         return new DisplayOptions(

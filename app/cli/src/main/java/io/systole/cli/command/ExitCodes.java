@@ -8,10 +8,16 @@ import java.util.stream.Stream;
 /// The exit codes of commands that work on a cluster, and their descriptions for the help. [Failure] has the generic codes.
 public final class ExitCodes {
     public static final int FAILED = 1;
+
+    /// With `--plan`: something would change, without an outage.
     public static final int LIVE = 10;
+
     public static final int OUTAGE = 11;
     public static final int BLOCKED = 12;
+
+    /// A drained host must not be shut down, because the quorum needs it, or may need it.
     public static final int MUST_STAY_ON = 13;
+
     public static final int UNHEALTHY = 14;
 
     /// The descriptions for commands that change nothing.

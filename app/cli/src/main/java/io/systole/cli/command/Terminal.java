@@ -49,7 +49,7 @@ public final class Terminal {
                         }));
     }
 
-    /// Returns a supplier of the terminal's height, which is queried every two seconds because it may be resized.
+    /// Returns a supplier of the terminal's height, which is refreshed every two seconds because the terminal may be resized.
     public static IntSupplier presentHeight() {
         return new IntSupplier() {
             private long asked = Long.MIN_VALUE;

@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Simulates the CIB of one conformance case, and renders the summary, transition graph, dot graph and scores. It assumes the
-/// newest Pacemaker, whichever version the CIB names, because that one recorded the expected outputs.
+/// Simulates the CIB of one conformance case, and renders the summary, transition graph, dot graph and scores. It ignores the
+/// Pacemaker version that the CIB names, and behaves as the newest, which recorded the expected outputs.
 public record CaseRunner(Policy policy, Instant present) {
 
     /// The outputs of a case, or the reason why there are none.

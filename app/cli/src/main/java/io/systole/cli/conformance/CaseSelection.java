@@ -51,7 +51,8 @@ record CaseSelection(List<RecordedCase> cases) {
                 .anyMatch(kind -> Files.isDirectory(directory.resolve(kind.extension())));
     }
 
-    /// Returns a failure that suggests the right directory if it is near: below the repository's top or `cts`, or above `xml`.
+    /// Returns the failure for a directory without cases. It suggests `cts/scheduler`, `scheduler` or `..` if the cases are
+    /// there.
     private static Failure noCases(CaseDirectory dir, String cause) {
         Path path = dir.path();
         String nextStep =

@@ -65,8 +65,8 @@ public final class ConformanceRun {
                         Optional.of(reason));
             }
             case CaseRunner.Outcome.Texts(var texts) -> {
-                // Compared first, or a case would match itself if `out` is the directory of the
-                // cases.
+                // Compare before saving: if `out` is the directory of the cases, saving overwrites
+                // the expected outputs.
                 var result = compare(testCase, texts);
                 out.ifPresent(path -> CaseDirectory.write(path, testCase, texts));
                 yield result;

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Compares transition graphs in XML regardless of their ids and order. A graph is reduced to a multiset of statements, in which
-/// each step is named by what it does.
+/// Compares transition graphs in XML regardless of their ids and order. A graph is reduced to a multiset of *statements*: one
+/// string for its header, and one for each step with its inputs. A statement names steps by operation and node, not by id.
 final class GraphContent {
     private static final Set<String> NUMBERED = Set.of("rsc_op", "pseudo_event", "crm_event");
 

@@ -29,7 +29,7 @@ public final class TextComparison {
         };
     }
 
-    /// Returns the lines or graph statements of `in` that `from` lacks.
+    /// Returns the lines that the text `in` has and the text `from` lacks; for graphs, the statements of [GraphContent].
     public static Set<String> missing(OutputKind kind, String from, String in) {
         var missing = new TreeSet<>(statements(kind, in));
         missing.removeAll(statements(kind, from));

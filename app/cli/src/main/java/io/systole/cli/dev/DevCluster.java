@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/// The simulated cluster of `systole dev`. It records events, and makes the automatic changes: those that are due after a
-/// request, the reboots of a maintenance run, and load balancing.
+/// The simulated cluster of `systole dev`. It records events, and acts by itself in three ways: it makes the follow-up changes of
+/// operators' requests, reboots the hosts of a maintenance run, and balances the load.
 final class DevCluster {
     private static final Duration SOON = Duration.ofMinutes(5);
 
@@ -51,7 +51,7 @@ final class DevCluster {
         operated.announce(sentence);
     }
 
-    /// Returns the cluster as operator requests use it.
+    /// Returns the cluster as the `systole` commands see it.
     OperatedCluster operated() {
         return operated;
     }
@@ -165,8 +165,8 @@ final class DevCluster {
                         || cluster.recheck().filter(now().plus(SOON)::isAfter).isEmpty());
     }
 
-    /// Returns whether there are stray guests and no retry is pending. Their reports are renewed before the scheduler's next
-    /// recheck.
+    /// Returns whether there are stray guests and no retry is pending. The scheduler's recheck timer can then be ignored, because
+    /// the host facts about stray guests are renewed before the timer fires.
     private boolean hasOnlyStrays() {
         return !view().awaitsRetry() && !view().snapshot().observe().strays().isEmpty();
     }

@@ -12,8 +12,8 @@ import java.util.logging.Logger;
 
 /// Serves the API and the web UI for the simulated cluster of `systole dev --serve`, on the loopback interface.
 public final class DevServer implements AutoCloseable {
-    /// Limited to warnings, because the interactive session reports each change already. The field keeps the logger and its level
-    /// from being garbage-collected.
+    /// The HTTP server's logger. It logs only warnings, because the interactive session reports each change already. The field
+    /// keeps the logger and its level from being garbage-collected.
     private static final Logger LOG = Logger.getLogger("io.systole.http");
 
     private final SharedCluster cluster;

@@ -29,7 +29,7 @@ final class InteractiveSession {
 
     /// The session's input and output.
     ///
-    /// @param isScript the lines are echoed, and each waits until the cluster is idle
+    /// @param isScript whether to echo each line, and to wait after it until the cluster is idle
     record SessionIo(Supplier<Input> input, Consumer<String> output, boolean isScript) {}
 
     private final DevCluster dev;
@@ -39,7 +39,7 @@ final class InteractiveSession {
     private final DevSession.Clock clock;
     private int reported;
 
-    /// The deadline of the current wait, before which no line is read; empty if the session is not waiting.
+    /// The deadline of the current wait; empty if the session is not waiting. No line is read during a wait.
     private Optional<Instant> waiting;
 
     /// Whether the wait lasts until its deadline even if the cluster is idle.
@@ -76,7 +76,7 @@ final class InteractiveSession {
                     switch (interpreter.reply(text.replaceFirst(BACKGROUND + "\\s*$", ""))) {
                         case Interpreter.Reply.Output(var lines) -> {
                             lines.forEach(io.output());
-                            // A command that has waited has printed the events itself.
+                            // A command that advanced the time has printed the events itself.
                             if (dev.now().isAfter(before))
                                 reported += dev.eventsAfter(reported).size();
                             if (io.isScript() && !isBackground) await();

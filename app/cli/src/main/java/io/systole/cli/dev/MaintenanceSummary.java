@@ -47,6 +47,7 @@ public final class MaintenanceSummary {
         return vms.values().stream().mapToInt(ResourceCounters::stops).sum();
     }
 
+    /// Returns how often a VM ran on two hosts at once.
     public int twice() {
         return vms.values().stream().mapToInt(ResourceCounters::twice).sum();
     }

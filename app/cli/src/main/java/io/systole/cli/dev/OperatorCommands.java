@@ -23,7 +23,8 @@ final class OperatorCommands {
     private static final List<String> UNAVAILABLE =
             List.of("history", "config", "--server", "--work", "--watch");
 
-    /// Commands that still wait, because they have work after their change: further moves, or the first run of a service check.
+    /// Commands that don't get `--no-wait`, because they have more to do after changing the CIB: `balance` makes further moves,
+    /// and `check` runs the new service check.
     private static final List<String> WAITING = List.of("balance", "check");
 
     private final Map<String, Supplier<CommandSpec>> commands;

@@ -34,7 +34,8 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     private final DevSession.Clock clock;
     private final ReentrantLock turn = new ReentrantLock(true);
 
-    /// When the lease of the maintenance run was last renewed. This is real time, because its holder is another process.
+    /// When the command that drives a maintenance run last renewed its lease, to show that it is alive. This is real time,
+    /// because the command runs in another process.
     private volatile Instant leaseRenewed = Instant.EPOCH;
 
     SharedCluster(SimulatedCluster cluster, DevSession.Clock clock) {

@@ -21,7 +21,7 @@ import picocli.CommandLine;
 
 /// `systole fence`: reboots or powers off a host through its fence device, which interrupts all that runs there.
 public final class FenceCommand extends ClusterCommand {
-    // Optional, because this command also has subcommands.
+    // The argument is optional, because this command also has subcommands.
     private final Value<String> host =
             options.positional("0..1", String.class, "HOST", "The host to fence.");
     private final Flag off = options.named("--off").flag("Power it off (default: reboot).");

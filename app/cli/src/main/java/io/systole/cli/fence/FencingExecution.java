@@ -103,6 +103,7 @@ final class FencingExecution {
         return new Progress.UnderWay("");
     }
 
+    /// Returns the record of this fencing once it has appeared in the fencer's history.
     private Optional<PastFencing> ended(NodeName host, Predicate<PastFencing> isNew) {
         Reported<List<PastFencing>> history = cluster.cluster().fencings();
         history.whyUnknown()

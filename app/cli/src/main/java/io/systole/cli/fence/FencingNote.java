@@ -7,7 +7,8 @@ import io.systole.control.execution.OperatedCluster;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
-/// Records the operator's reason for a fencing in the CIB while the fencing lasts. Afterwards only the journal has it.
+/// Records the operator's reason for a fencing in the CIB while the fencing lasts. Afterwards the reason remains only in the
+/// journal.
 final class FencingNote implements AutoCloseable {
     private final OperatedCluster cluster;
     private final NodeName host;

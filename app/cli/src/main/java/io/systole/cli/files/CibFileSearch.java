@@ -54,13 +54,13 @@ public final class CibFileSearch {
         this.found = found;
     }
 
-    /// Passes on the scheduler's saved inputs still compressed, so that other threads can decompress them.
+    /// Makes the search leave saved scheduler inputs compressed, so that other threads can decompress them.
     public CibFileSearch leavingInputsCompressed() {
         leavesInputsCompressed = true;
         return this;
     }
 
-    /// Passes on only the beginning of each file, enough for its first tag.
+    /// Makes the search deliver only the beginning of each file, enough for its first tag.
     public CibFileSearch onlyBeginnings() {
         readsOnlyBeginnings = true;
         return this;
@@ -71,7 +71,7 @@ public final class CibFileSearch {
         return SAVED_INPUT.matcher(lastPart(name)).matches();
     }
 
-    /// @param path may continue inside an archive
+    /// @param path may point into an archive, as in `report.tar.gz/n1/cib.xml`
     public void search(Path path) {
         searchRoot = path.toString();
         Path file = path;
@@ -137,8 +137,8 @@ public final class CibFileSearch {
         }
     }
 
-    /// Loads the xz library only when it is needed, which keeps it out of the AOT cache. Its jar is sealed, and the JVM does not
-    /// start with classes of such a jar in a cache that was made in another directory.
+    /// Loads the xz library only when it is needed, which keeps the library out of the JVM's AOT cache. The library's jar is
+    /// sealed. The JVM does not start if the cache has classes of a sealed jar and was made in another directory.
     private static final class Xz {
         static InputStream unpacking(InputStream in) throws IOException {
             return new XZInputStream(in, Limits.XZ_MEMORY_KIB);

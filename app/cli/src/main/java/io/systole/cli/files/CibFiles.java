@@ -43,7 +43,7 @@ public final class CibFiles {
         } catch (InvalidPathException _) {
             throw new Failure(Failure.NO_INPUT, name + ": this is not a valid file name");
         } catch (OutOfMemoryError _) {
-            // Headers of archives may ask for any amount.
+            // The header of an archive can request any amount of memory.
             throw new Failure(
                     Failure.NO_INPUT,
                     name + ": it is too large for the memory. " + limits.advice());
@@ -109,7 +109,8 @@ public final class CibFiles {
         return problems.stream().map(Problem::toString).collect(Collectors.joining("\n"));
     }
 
-    /// Returns whether the CIB is compressed, or only a part of the file or directory. Writing it back would destroy the rest.
+    /// Returns whether the CIB is compressed, or only a part of the file or directory. Overwriting such a file with a CIB would
+    /// destroy its other content.
     public static boolean isWrapped(Path file) {
         if (Files.isDirectory(file)) return true;
         try (var in = new BufferedInputStream(Files.newInputStream(file))) {

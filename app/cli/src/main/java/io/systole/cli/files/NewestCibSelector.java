@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses one of the CIBs that a [CibFileSearch] finds: the newest with a status section, and a saved scheduler input only if no
-/// other CIB has a status. It keeps only the best one in memory.
+/// Chooses one of the CIBs that a [CibFileSearch] finds. A CIB with a status section is best, then a saved scheduler input, then
+/// a CIB without a status. Within each kind the newest wins. Only the best CIB so far is kept in memory.
 public final class NewestCibSelector {
     /// The kinds of CIB, from worst to best.
     private enum Kind {

@@ -19,7 +19,7 @@ public record PastedCib(byte[] bytes, int firstLine, int lastLine) {
         return START.matcher(text).results().limit(2).count() > 1;
     }
 
-    /// Extracts the CIB; empty unless the text has exactly one CIB, and other text that is not XML.
+    /// Extracts the CIB; empty unless there is exactly one CIB, with some text around it that is not XML.
     public static Optional<PastedCib> of(byte[] written) {
         // Latin-1 maps each byte to one character, which preserves the encoding.
         String text = new String(written, ISO_8859_1);

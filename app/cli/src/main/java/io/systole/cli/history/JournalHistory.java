@@ -34,7 +34,7 @@ record JournalHistory(
         Disclosure disclosure,
         Supplier<Reported<List<PastFencing>>> fencer)
         implements PastDecisions {
-    /// How far back to search, in turn. Most queries are about the last few days; journals are kept for 90.
+    /// The ever longer periods in which [#find] searches. Most queries are about recent days; journals are kept for 90 days.
     private static final List<Duration> REACH =
             List.of(Duration.ofDays(2), Duration.ofDays(14), Duration.ofDays(91));
 
@@ -94,7 +94,7 @@ record JournalHistory(
     private <T> T read(Reader<T> reader) {
         try {
             if (Files.exists(directory)) return reader.read(journal);
-            // An unreadable directory above it looks the same.
+            // The directory also seems to be missing if its parent is unreadable.
             Path above = directory.resolveSibling("");
             if (Files.exists(above) && !Files.isReadable(above))
                 throw new AccessDeniedException(directory.toString());

@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// Runs the work on a drained host and reboots it, for `systole maintenance run --reboot`. The cluster refills the host when it
-/// is back with a new boot id, even if this command has ended by then.
+/// Runs the work on a drained host and reboots it, for `systole maintenance run --reboot`. When the host is back with a new boot
+/// id, the cluster refills it (migrates its VMs back), even if this command has ended by then.
 record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName host) {
     /// How long a host may take to begin its shutdown after a command whose result is unclear.
     private static final Duration GOING_DOWN = Duration.ofSeconds(30);
@@ -31,17 +31,18 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
                 .formatted(cause);
     }
 
-    /// Runs the work, then reboots the host. Returns empty once the host is going down, or else why it is not.
+    /// Runs the work, then reboots the host. Returns empty once the host is going down, or else the reason for the failure.
     Optional<HostWork.Unfinished> after(HostWork work) throws InterruptedException {
-        Optional<String> noted = MaintenanceRun.formerBoot(cluster.document(), host);
-        if (noted.isPresent() && isLeaving(cluster.view(), noted.get())) return Optional.empty();
+        Optional<String> former = MaintenanceRun.formerBoot(cluster.document(), host);
+        if (former.isPresent() && isLeaving(cluster.view(), former.get())) return Optional.empty();
         Optional<String> known = cluster.cluster().prechecks().boot(host);
         if (known.isEmpty()) return HostWork.failed(unknownBoot(host));
         String boot = known.get();
         Reported<Optional<NodeName>> own = cluster.cluster().thisHost();
         if (own instanceof Reported.Unknown(var cause)) return HostWork.failed(unknownHost(cause));
-        // If the work reboots this host, nothing can be recorded afterwards, so record the boot id
-        // first. Any other host must not be refilled during its work.
+        // Once its boot id is recorded, a host is refilled after its next boot. For the local host,
+        // record the id before the work, because a reboot ends this command. For any other host,
+        // record it afterwards, so that the host is not refilled during the work.
         boolean isThisHost = own.orElse(Optional.empty()).equals(Optional.of(host));
         Optional<HostWork.Unfinished> refused =
                 note(document ->
@@ -106,6 +107,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
                 instanceof Progress.Done;
     }
 
+    /// Returns whether the host is offline, is shutting down, or has rebooted since it had this boot id.
     private boolean isLeaving(ClusterView view, String boot) {
         Element document = view.document();
         return !CibValues.isOnline(document, host)

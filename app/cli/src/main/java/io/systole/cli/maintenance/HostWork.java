@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /// The work that a maintenance run does on each drained host: a shell command, or manual work that the operator confirms.
 ///
-/// @param command a shell command with `{}` for the host's name; if empty, the operator at the terminal does the work. It is not
-///                stored in the cluster, where others could read or change it
+/// @param command a shell command with `{}` for the host's name; if empty, the operator at the terminal does the work. The
+///                command is not stored in the cluster, where others could read or change it
 /// @param reboots whether the host is rebooted afterwards, unless the command has done that
 record HostWork(Optional<String> command, boolean reboots) {
     /// The exit code of ssh if its host goes down.
@@ -22,7 +22,7 @@ record HostWork(Optional<String> command, boolean reboots) {
 
     /// The reason why the work was not completed.
     ///
-    /// @param mayBeReboot the command has lost its connection, as it does if it reboots the host
+    /// @param mayBeReboot the command has lost its connection, as `ssh` does when the host reboots
     record Unfinished(Remark how, String sentence, boolean mayBeReboot) {}
 
     static HostWork of(Optional<String> command, boolean reboots) {

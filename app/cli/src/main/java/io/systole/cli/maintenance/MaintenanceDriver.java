@@ -30,7 +30,7 @@ import java.util.function.BiFunction;
 import picocli.CommandLine;
 
 /// Drives a maintenance run to its end for `systole maintenance run` and `resume`: waits until each host is drained, runs the
-/// [HostWork] on it, and has it refilled.
+/// [HostWork] on it, and undrains it so that its VMs migrate back.
 ///
 /// Several drivers may run at once: the progress is stored in the CIB, and only one of two concurrent changes is accepted.
 final class MaintenanceDriver {
@@ -52,14 +52,15 @@ final class MaintenanceDriver {
         this.work = work;
     }
 
-    /// Asks the operator to accept the plan's interruptions and overridden pins, unless the CIB `run` records consent for them.
+    /// Asks the operator to accept the plan's interruptions and overridden pins. `run` is a CIB that contains the run; consent
+    /// that is recorded there is not asked for again.
     void getConsent(RunPlan plan, Element run) {
         execution.forgetConsent();
         execution.agreeToOverride(plan.overriddenPins(run));
         execution.agree(plan.interrupted(run));
     }
 
-    /// @param request begins or resumes the run, and returns why it was refused, if it was
+    /// @param request begins or resumes the run; returns the reason if that is refused
     int drive(RunPlan accepted, BiFunction<RunPlan, RunOptions, Optional<String>> request)
             throws InterruptedException {
         Instant deadline = options.deadline(cluster.now());
@@ -76,7 +77,7 @@ final class MaintenanceDriver {
         }
     }
 
-    /// Plans the rest again and resumes, after the run has paused before an interruption that was not in its plan.
+    /// Replans the rest of the run and resumes it. A run pauses when it would cause an interruption that was not in its plan.
     private void planAgain() {
         RunPlan plan = RunPlan.ofRest(cluster.snapshot());
         execution.print("The cluster has changed, and the run is paused. The new plan:");
@@ -131,7 +132,7 @@ final class MaintenanceDriver {
         }
     }
 
-    /// Runs the work and returns whether it was completed. If not, it records that in the CIB.
+    /// Runs the work and returns whether it was completed. Unfinished work is recorded in the CIB.
     private boolean runWork(NodeName host) throws InterruptedException {
         if (!work.reboots()) cluster.change(document -> MaintenanceRun.working(document, host));
         ShutdownText.note(host, cluster.view().shutdown(host)).ifPresent(execution::print);
@@ -176,6 +177,7 @@ final class MaintenanceDriver {
                 .filter(host -> run.get(host) == State.WORKING);
     }
 
+    /// Returns the progress of the run. It is `Done` when a host is ready for its work, or the run is paused or complete.
     private Progress untilWork(ClusterView view) {
         if (!RunOptions.pausedFor(view.document()).isEmpty()) return new Progress.Done("");
         var run = MaintenanceRun.of(view.document());
@@ -214,7 +216,8 @@ final class MaintenanceDriver {
                     MaintenanceText.waited(cluster.snapshot(), host)
                             .map(Duration::toMinutes)
                             .orElse(0L);
-            // Each new text is printed: after two minutes, then every five.
+            // A message is printed whenever its text changes, so round the time: two minutes, then
+            // multiples of five.
             var waited = Duration.ofMinutes(minutes < 5 ? 2 : minutes - minutes % 5);
             return new Progress.UnderWay(
                     minutes < 2

@@ -3,8 +3,8 @@ package io.systole.cli.maintenance;
 import io.systole.control.HostControl;
 import io.systole.control.report.RunCommandState;
 
-/// Holds and renews a lease that shows the cluster that the command driving a maintenance run is alive. If the command is killed,
-/// the lease expires.
+/// Holds and renews the lease of the command that drives a maintenance run. The lease shows the cluster that the command is
+/// alive; it expires if the command is killed.
 final class RunLease implements AutoCloseable {
     private final HostControl cluster;
     private final boolean isHeld;

@@ -85,7 +85,7 @@ public final class AuditText {
         return found + (count == 1 ? ": " : ". At worst, ") + worst + ".";
     }
 
-    /// Returns how many outages `continuity` would prevent; 0 if it would instead keep a host from being drained.
+    /// Returns how many outages the policy `continuity` would prevent; 0 if more resources could not leave their host under it.
     private static int prevented(Audit audit) {
         return count(audit, Policy.CONTINUITY, EventImpact::stays)
                         > count(audit, audit.policy(), EventImpact::stays)

@@ -70,7 +70,8 @@ public record HistoryText(ZoneId zone) {
         for (ExplainedDecision decision : history.decisions())
             for (ExplainedMovement explained : decision.movements()) {
                 Movement movement = explained.movement();
-                // A recovery is listed at its end, and so after the fencing that it has waited for.
+                // A recovery from a lost host is listed with its end time, so that it appears after
+                // the fencing of that host.
                 Instant at =
                         movement.isAfterLoss()
                                 ? movement.began().plus(movement.down().orElse(Duration.ZERO))

@@ -142,7 +142,7 @@ public final class ReportJson {
         };
     }
 
-    /// Returns a map, because `why-not` can't be the name of a record component. The same holds for `next-role` below.
+    /// Converts the plan. This and [#change] use maps, because `why-not` and `next-role` can't be names of record components.
     private static Map<String, Object> plan(Schedule schedule, Answers answers) {
         var summary = schedule.explanation().summary();
         var causes = schedule.explanation().causes();

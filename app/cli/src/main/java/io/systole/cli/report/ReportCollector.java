@@ -56,7 +56,7 @@ final class ReportCollector {
     private final Path root;
     private final List<String> missing = new ArrayList<>();
 
-    /// The logs and reports, by file name. They are written last, because each CIB may reveal a secret that they quote.
+    /// The logs and reports, by file name. They are written last, so that the secrets found in all CIBs can be masked in them.
     private final Map<String, String> texts = new LinkedHashMap<>();
 
     private final Set<String> maskedConfigurations = new HashSet<>();
@@ -148,8 +148,8 @@ final class ReportCollector {
         }
     }
 
-    /// Adds a CIB file. An unparsable one is left out because it can't be masked, and so is the parser's message, which might
-    /// quote it.
+    /// Adds a CIB file. An unparsable file is left out, because its secrets can't be masked. The parser's message is left out
+    /// too, because it might quote a secret.
     private void addFile(Path file, String name) throws IOException {
         try {
             var cib = CibFiles.read(file.toString(), new PrintWriter(Writer.nullWriter())).cib();

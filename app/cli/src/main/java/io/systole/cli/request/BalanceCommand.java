@@ -55,7 +55,8 @@ public final class BalanceCommand extends ClusterCommand {
                 exitCode);
     }
 
-    /// Executes the moves. Each after the first is planned again, because the cluster has had minutes to change.
+    /// Executes the moves. Each move is planned again before it starts, because the cluster may change during the minutes that a
+    /// move takes.
     private int move(
             OperatedCluster cluster,
             RequestExecution execution,

@@ -87,8 +87,8 @@ public final class CheckCommand extends ClusterCommand {
         return result.failure().isPresent() ? ExitCodes.UNHEALTHY : 0;
     }
 
-    /// Refuses if the VM runs on a remote node without the check's script, because it would be restarted. Such a node has no
-    /// `systoled` to report that.
+    /// Refuses if the VM runs on a remote node that lacks the check's script: the monitor would fail, and the VM would be
+    /// restarted. A remote node has no `systoled` that could report the missing script.
     private static void requireScriptOnRemoteNode(OperatedCluster cluster, String name) {
         var read = List.of(new DomainHosts.Call(DomainHosts.Verb.READ, ServiceCheck.SCRIPT));
         for (NodeName host : ActiveOnHost.hosts(cluster.document(), name))

@@ -43,7 +43,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
     private List<String> agreed = List.of();
     private List<ChangePlan.OverriddenPin> overridden = List.of();
 
-    /// With JSON or YAML output, events go to standard error, so that standard output is a single value.
+    /// Creates an execution. With JSON or YAML output, events go to standard error, so that standard output is a single value.
     public RequestExecution(
             OperatedCluster cluster, ChangeOptions options, ClusterCommand command) {
         this.cluster = cluster;
@@ -156,9 +156,9 @@ public final class RequestExecution implements RequestSubmission.Requester {
         };
     }
 
-    /// Asks whether these resources may be interrupted, unless that was agreed to.
+    /// Asks the operator whether these resources may be interrupted, unless the operator has already agreed.
     ///
-    /// @return whether it asked
+    /// @return whether the operator was asked
     /// @throws Failure if the answer is no
     public boolean agree(List<String> interrupted) {
         if (options.yes.isGiven() || agreed.containsAll(interrupted)) return false;
@@ -186,6 +186,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         return true;
     }
 
+    /// Asks for confirmation, and throws a [Failure] without it. `purpose` completes the message "To …, add --yes."
     public static void ask(String question, String purpose) {
         if (!Terminal.isInteractive())
             throw new Failure(

@@ -30,11 +30,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Reads the saved scheduler inputs in directories and archives in chronological order, for `systole review`. File numbers wrap
-/// around and copies lose their dates, so it first reads the beginning of each file to sort them, and later each whole file in
-/// turn.
+/// Reads the saved scheduler inputs in directories and archives in chronological order, for `systole review`. The numbers in file
+/// names wrap around, and copied files lose their dates. So a first pass reads the beginning of each file and sorts the files; a
+/// second pass reads each file completely.
 final class InputFiles {
-    /// How many bytes of compressed files from archives are kept in memory. An archive with more is read again for each batch.
+    /// How many bytes of compressed files from archives are kept in memory. A larger archive is processed in batches of this
+    /// size, and is read again for each batch.
     static final int HELD_BYTES = 32_000_000;
 
     /// The number of inputs between explicit garbage collections. Otherwise the serial collector lets old CIBs fill the whole
@@ -46,7 +47,7 @@ final class InputFiles {
     /// The location and the sort keys of one file.
     ///
     /// @param source the command-line argument in which it was found
-    /// @param heldSize 0 for a file that can be opened by its name
+    /// @param heldSize the bytes needed to keep an archive member in memory; 0 for a file that can be opened by its name
     /// @param at empty for a CIB that is not a saved scheduler input
     private record Head(
             Path source, String name, int heldSize, Optional<Instant> at, CibVersion version) {}
@@ -200,6 +201,7 @@ final class InputFiles {
                                                 root)));
     }
 
+    /// Loads the next batch of archive members into memory, in place of the previous batch.
     private void hold(List<Head> next) {
         held.clear();
         var names = new HashSet<String>();

@@ -27,8 +27,8 @@ final class InputSequence {
     private static final Pattern NAME =
             Pattern.compile("(.*)(pe-(?:input|warn|error)-)(\\d{1,9})(\\.[^/]*)?");
 
-    /// @param owner a directory or a DC: the inputs of one host may be spread over reports, and one directory may hold those of
-    ///              all hosts
+    /// @param owner a directory or a DC. Both are tracked, because one host's inputs may be spread over several reports, and one
+    ///              directory may hold the inputs of all hosts
     private record Series(String owner, String prefix) {}
 
     private record Numbered(int number, Instant at) {}
@@ -75,7 +75,7 @@ final class InputSequence {
                                 .formatted(String.join(" or ", hosts))));
     }
 
-    /// Compares time, version and DC only, because a report masks secrets and a copy need not have the same text.
+    /// Compares only time, version and DC. The texts of two copies may differ, because a report masks secrets.
     private static boolean isCopy(SavedInput one, SavedInput other) {
         return one.at().equals(other.at())
                 && CibVersion.of(one.document()).equals(CibVersion.of(other.document()))

@@ -47,8 +47,9 @@ record ReviewSentences(ZoneId zone) {
                 .formatted(many(count, "time"));
     }
 
-    /// Says how many outages `continuity` would have avoided. Those that assume a false alarm are counted separately, because the
-    /// inputs don't distinguish a false alarm from a real failure.
+    /// Returns sentences on how many outages the policy `continuity` would have avoided. Outages that are avoided only if a
+    /// failed monitor was a false alarm are counted separately, because the inputs don't distinguish a false alarm from a real
+    /// failure.
     static List<String> outlook(Review review) {
         var lines = new ArrayList<String>();
         var healthy = review.happened(Kind.HEALTHY);
@@ -134,7 +135,7 @@ record ReviewSentences(ZoneId zone) {
                 .orElse("unknown");
     }
 
-    /// Returns the seconds rounded up, because hosts truncate the time at which a start began.
+    /// Returns the seconds rounded up, because hosts record the time of a start operation without fractions of a second.
     static long seconds(Duration length) {
         return length.toSeconds() + 1;
     }
@@ -185,6 +186,7 @@ record ReviewSentences(ZoneId zone) {
         };
     }
 
+    /// Describes what would have happened to the resource under the policy `continuity`.
     static String alternative(PastInterruption it) {
         ContinuityOutcome outcome = it.diagnosis().continuity();
         String root = it.diagnosis().origin().resource();

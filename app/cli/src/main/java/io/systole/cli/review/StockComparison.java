@@ -41,7 +41,7 @@ final class StockComparison implements AutoCloseable {
     }
 
     static StockComparison ofThisHost() {
-        // It is in /usr/sbin, which only root has in its PATH.
+        // crm_simulate is in /usr/sbin, which only root has in its PATH.
         Path simulator =
                 Stream.of((System.getenv().getOrDefault("PATH", "") + ":/usr/sbin").split(":"))
                         .filter(directory -> !directory.isEmpty())

@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Draws the SVG timelines of `systole review --html`. Each resource is a line with a gap for each interruption. One diagram
-/// covers the whole period; others show single episodes with a band for each host, as the web UI does.
+/// covers the whole period; each further diagram shows one *episode*, a group of related interruptions, with a band for each host
+/// as in the web UI.
 record Timeline(ReviewSentences words, Review review) {
     private static final int WIDTH = 1200;
     private static final int LEFT = 200;
@@ -92,7 +93,7 @@ record Timeline(ReviewSentences words, Review review) {
                 Markup.each(numbers, number -> gap(number, scale, y, y)));
     }
 
-    /// Groups the numbers of related interruptions into episodes, and returns those that stopped a healthy resource.
+    /// Returns the episodes in which a healthy resource was stopped, each as the numbers of its interruptions.
     List<List<Integer>> episodes() {
         var episodes = new ArrayList<List<Integer>>();
         for (int number : happened()) {
@@ -254,6 +255,7 @@ record Timeline(ReviewSentences words, Review review) {
                 after - 6);
     }
 
+    /// Returns the numbers, counted from 1, of the interruptions that took place and were not only planned.
     private List<Integer> happened() {
         return IntStream.rangeClosed(1, review.interruptions().size())
                 .filter(number -> !at(number).onlyPlanned())

@@ -48,7 +48,7 @@ public final class SchedulerCommand extends Command {
     }
 
     /// @param stock  returns the transition graph of Pacemaker's own scheduler for a CIB
-    /// @param second how long a second lasts while waiting for the cluster
+    /// @param second the time unit for waits on the cluster: one second, or less in tests
     SchedulerCommand(
             Programs programs, Function<Element, Optional<Element>> stock, Duration second) {
         this.stock = stock;
@@ -86,7 +86,7 @@ public final class SchedulerCommand extends Command {
 
     /// Declares `--plan` and `--yes`.
     ///
-    /// @param more what else `--yes` allows
+    /// @param more further help text for `--yes`
     static Supplier<Approval> consent(Options options, String more) {
         var plan =
                 options.named("--plan")

@@ -12,7 +12,7 @@ record OccupiedHost(NodeName host, List<String> resources) {
         resources = List.copyOf(resources);
     }
 
-    /// Returns those of the hosts that are still occupied after the plan is executed.
+    /// Returns the given hosts that still have resources after the plan is executed.
     static List<OccupiedHost> among(List<String> hosts, SimulationReport report) {
         return report.after().stream()
                 .flatMap(after ->

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /// Validates that the nodes and resources named in the options of `systole simulate` exist.
 ///
-/// For options in which `crm_simulate` accepts any name, an unknown one causes only a warning.
+/// An unknown name causes only a warning if `crm_simulate` accepts any name for that option.
 final class OptionNameValidator {
     private final List<String> nodes;
     private final List<String> resources;

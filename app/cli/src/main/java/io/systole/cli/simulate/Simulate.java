@@ -25,8 +25,8 @@ import picocli.CommandLine;
 
 /// `systole simulate FILE …`: shows what the scheduler would do with a CIB, and why. It changes only files that options name.
 ///
-/// With the options of `crm_simulate` (`-S`, `-R`, `-sSQ` …) it prints exactly what that tool prints. Without them it acts as
-/// with `-S`, and also suggests how to avoid interruptions.
+/// With the options of `crm_simulate` (`-S`, `-R`, `-sSQ` …) it prints exactly what that tool prints. Without such options it
+/// simulates the plan, as `-S` does, and also suggests how to avoid interruptions.
 public final class Simulate extends Command {
     private static final int NOT_CARRIED_OUT = 1;
 

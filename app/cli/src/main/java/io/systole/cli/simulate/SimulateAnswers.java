@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Computes the explanations that `systole simulate` prints: the answers to `--why` and `--why-not` or, without these options,
-/// the reasons for interruptions and suspected failures.
+/// Computes the explanations that `systole simulate` prints. With `--why` or `--why-not`, it answers those queries. Otherwise it
+/// explains interruptions, unconfirmed failures and failed service checks.
 record SimulateAnswers(SimulateOptions options) {
     Answers answer(SimulationReport report, Optional<ImpactReport> impact) {
         return report.schedule().map(schedule -> answers(schedule, impact)).orElse(Answers.NONE);

@@ -176,7 +176,8 @@ final class SimulateOptions {
                                         + "'."));
     }
 
-    /// Returns the modifications. In the format of `crm_simulate`, `-q` is ignored if nothing else is changed, as that tool does.
+    /// Returns the modifications. `crm_simulate` ignores `-q` if nothing else is modified, so Systole does too when it prints
+    /// that tool's format.
     private List<Modification> modifications(Consumer<String> warn) {
         var all = modifications.all();
         boolean isIgnored =

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 /// A VM of the cluster whose definition `systole edit` changes or synchronizes.
 ///
 /// @param host  the host on which it runs, if any
-/// @param home  that host, or else the local one
-/// @param notes the CIB's notes on its definition, without edits that a start has applied
+/// @param home  `host`, or the local host if the VM does not run
+/// @param notes the state of its definition as the CIB records it; edits that took effect at a start are left out
 record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, DefinitionNotes notes) {
     /// @param names empty for all
     static List<ConfiguredVm> among(TargetHosts hosts, List<Guest> guests, List<String> names) {
@@ -75,7 +75,7 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
     ///
     /// @param isForced whether an outdated copy is acceptable
     /// @return empty if no host has one
-    /// @throws Failure if it is unclear which that is
+    /// @throws Failure if it is unclear which copy is authoritative
     Optional<CopyChoice.Chosen> choose(
             SequencedMap<NodeName, DefinitionCopy> copies,
             Optional<NodeName> named,

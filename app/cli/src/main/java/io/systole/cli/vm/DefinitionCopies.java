@@ -69,24 +69,24 @@ final class DefinitionCopies {
         return copies;
     }
 
-    /// Plans the writes that give each host this text. It keeps the latest version if that has the same text, and otherwise gets
-    /// the next.
+    /// Plans the writes that give each host this text. If the latest version has the same text, its number is reused; otherwise
+    /// the text gets the next version number.
     ///
-    /// @param noted  the version that the CIB names
+    /// @param inCib  the version that the CIB names
     /// @param origin where the text comes from, as the plan shows it
-    Planned plan(String file, String text, Optional<DefinitionVersion> noted, String origin) {
+    Planned plan(String file, String text, Optional<DefinitionVersion> inCib, String origin) {
         var copies = of(file);
         var known =
                 new ArrayList<>(
                         Stream.concat(
-                                        noted.stream(),
+                                        inCib.stream(),
                                         copies.values().stream()
                                                 .flatMap(it -> it.versions().stream()))
                                 .toList());
-        // Number the texts that the first version replaces as older versions, so that a host which
-        // is off now can later see that its copy is outdated.
+        // If the CIB names no version yet, give the replaced texts lower version numbers. A host
+        // that is off now can then see later that its copy is outdated.
         for (DefinitionCopy old : copies.values())
-            if (noted.isEmpty()
+            if (inCib.isEmpty()
                     && !old.text().equals(text)
                     && known.stream().noneMatch(it -> it.digest().equals(old.digest())))
                 known.add(DefinitionCopy.next(old.text(), known.stream()).version().orElseThrow());
@@ -123,8 +123,8 @@ final class DefinitionCopies {
         return Stream.concat(remarks.stream(), hosts.leftOut()).toList();
     }
 
-    /// Writes the copies, first on the VM's host. That host's `systoled` also writes there first, so in a race one of the two
-    /// fails before it spreads anything.
+    /// Writes the copies, first on the VM's host. That host's `systoled` may update the definition at the same time, and also
+    /// begins there. So in a race, one of the two writers fails before it changes another host.
     void write(String remedy) {
         hosts.change(firstWrites, remedy);
         hosts.change(otherWrites, remedy);

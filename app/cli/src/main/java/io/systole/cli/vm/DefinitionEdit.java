@@ -20,8 +20,10 @@ import java.util.stream.Stream;
 
 /// Validates a new definition of one VM against the former one and the running guest, and builds the request for `systole edit`.
 final class DefinitionEdit {
-    /// @param waiting      the devices in which the running guest is meant to differ from it
-    /// @param needsRestart the guest may differ in anything else, too
+    /// A new definition, and how the running guest may differ from it until the next start.
+    ///
+    /// @param waiting      the devices in which the running guest is meant to differ from the definition
+    /// @param needsRestart whether the guest may also differ in other ways
     record Change(
             Definition definition,
             List<DeviceChange> waiting,
@@ -69,7 +71,8 @@ final class DefinitionEdit {
         return new Change(definition, changes, true, remarks);
     }
 
-    /// Refuses a definition that names an outdated disk image. The file may date from before a disk snapshot or a pivot.
+    /// Refuses a definition that names an outdated disk image. The file may date from before a disk snapshot or a pivot, which
+    /// switch the guest to another image.
     private void refuseOutdatedImages(
             Definition definition, Optional<Definition> guest, List<DeviceChange> edits) {
         Stream<DeviceChange> backingFiles =
@@ -97,8 +100,8 @@ final class DefinitionEdit {
                 });
     }
 
-    /// Returns the change that adopts the devices of the running guest, and changes made in libvirt's own definition. An edit
-    /// that waits for the next start is kept.
+    /// Returns the change for `--from-guest`. The definition adopts the devices of the running guest, and any changes made to
+    /// libvirt's own (persistent) definition. An earlier edit that takes effect at the next start is kept.
     Change toGuest() {
         String digest = before.orElseThrow().digest();
         Definition definition = DefinitionLoader.parse(vm.kind(), before.get().text(), vm.file());
@@ -171,8 +174,8 @@ final class DefinitionEdit {
                 remarks);
     }
 
-    /// Refuses a change of the domain's name or UUID. The agents find a guest by the name in the file, so with another name they
-    /// would start a second guest on the same disks.
+    /// Refuses a change of the domain's name or UUID. The resource agents find a guest by the name in the file. After a renaming
+    /// they would start a second guest on the same disks.
     private void checkIdentity(Definition definition) {
         if (former.isPresent() && former.get().name().equals(definition.name())) {
             if (former.get().uuid().isEmpty()

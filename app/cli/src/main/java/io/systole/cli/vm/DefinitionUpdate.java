@@ -24,16 +24,16 @@ import java.util.stream.Stream;
 /// Distributes a version of VM definitions to all hosts and records it in the CIB, for `systole edit`. From then on Systole
 /// manages these definitions.
 ///
-/// The order of the steps makes it safe to stop at any point. The request comes first, so that a guest's difference from its
-/// definition is known to be intended. TPM state and UEFI variables are saved before a definition names their copy, and the
-/// version is recorded only when the hosts have it.
+/// The order of the steps makes it safe to stop at any point. First the caller puts the edit request in the CIB, which marks the
+/// differences between guest and definition as intended. Then TPM state and UEFI variables are saved to their [StateCopy]. Then
+/// the hosts get the definition, which names that copy. Only then is the new version recorded in the CIB.
 final class DefinitionUpdate {
     private static final String REPEAT =
             "The copies may differ now. Repeat the command to continue.";
     private static final int ATTEMPTS = 10;
 
     /// @param definition as the hosts get it
-    /// @param storage    the resources that provide the copy of its state
+    /// @param storage    the resources that provide the storage for the VM's [StateCopy]
     record Result(Definition definition, List<String> storage, boolean isChanged) {}
 
     private final TargetHosts hosts;
@@ -160,6 +160,7 @@ final class DefinitionUpdate {
         takeover.finish(REPEAT);
     }
 
+    /// Records the new versions and outdated disks in the CIB, and retries if the change is refused.
     private void note() {
         for (int attempt = 1; ; attempt++) {
             Element document = hosts.cluster.document();

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class DomainInventory {
     /// The definition of a domain, and where it was found.
     ///
-    /// @param home   the host that runs it, or else has its definition
+    /// @param home   the host that runs the domain, or else a host that has its definition
     /// @param file   the definition's path on `home`; empty for libvirt's own definition
     /// @param origin where the definition comes from, as the plan shows it
     record Found(Definition definition, NodeName home, String file, String origin) {}
@@ -92,7 +92,7 @@ final class DomainInventory {
 
     /// Returns the host on which the guest runs.
     ///
-    /// @throws Failure if the cluster could not adopt it there
+    /// @throws Failure if the cluster can't safely adopt the guest: it runs twice, runs without Pacemaker, or is suspended
     Optional<NodeName> host(String domain) {
         List<NodeName> running =
                 about(domain, Fact.RUNNING, Fact.XEN_RUNNING)

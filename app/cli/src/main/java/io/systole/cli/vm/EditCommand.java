@@ -89,7 +89,7 @@ final class EditCommand extends ClusterCommand {
         ConfiguredVm vm = vms.getFirst();
         if (sync.isGiven()) return spread(hosts, vm, copies(hosts, vms));
         boolean isOverwritten = VmResources.isOverwritten(hosts.cluster.snapshot(), vm.guest());
-        // Its agent has saved the guest's XML on this host.
+        // The resource agent has saved the guest's XML on this host.
         if (isOverwritten && fromGuest.isGiven()) return sync(hosts, vms, copies(hosts, vms));
         if (isOverwritten)
             throw new Failure(
@@ -124,7 +124,7 @@ final class EditCommand extends ClusterCommand {
         return new DefinitionCopies(hosts, keepers);
     }
 
-    /// Chooses the authoritative copy. `--from` is ignored on shared storage, where all hosts have the same one.
+    /// Chooses the authoritative copy. `--from` is ignored on shared storage, where all hosts use the same file.
     private Optional<CopyChoice.Chosen> choose(
             TargetHosts hosts,
             ConfiguredVm vm,
@@ -155,7 +155,7 @@ final class EditCommand extends ClusterCommand {
             var copy = current(hosts, vm, copies);
             String origin = copy.host() + ":" + vm.file();
             boolean isEverywhere = copies.isEverywhere(vm.file(), copy.copy());
-            // A file that only the agent understands is no obstacle while there is nothing to copy.
+            // Skip a file that Systole can't parse, if all hosts have it already.
             if (isEverywhere
                     && Definition.parse(vm.kind(), copy.copy().text())
                             instanceof ParseResult.Invalid invalid) {
@@ -192,8 +192,8 @@ final class EditCommand extends ClusterCommand {
         return run(hosts, new SyncDefinitions(differing, needs, remarks), update);
     }
 
-    /// Distributes the copy that `--from` names. If the guest runs and that copy was edited by hand, it is treated like any other
-    /// edit, so that its disks are not reverted to those of the guest.
+    /// Distributes the copy that `--from` names. If the guest runs and the copy was edited by hand, the copy is treated as an
+    /// edit. Otherwise the disks in the definition would be reverted to the disks of the running guest.
     private int spread(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies)
             throws InterruptedException {
         var chosen = current(hosts, vm, copies);

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Erases the operation history of resources that are not configured, by cleaning them up until no host has it in the CIB.
-/// `systole add` and `systole remove` use it.
+/// Erases the operation history of resources that are not configured, for `systole add` and `systole remove`. It repeats the
+/// cleanup until no host has such a history in the CIB.
 ///
 /// @param remedy the sentence that follows an error
 record HistoryEraser(OperatedCluster cluster, String remedy) {
@@ -46,7 +46,7 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
         }
     }
 
-    /// Completes each [ResourceRelease] that has begun.
+    /// Completes each unfinished removal of a resource ([ResourceRelease]) by erasing the resource's history.
     void endRelease() throws InterruptedException {
         for (int attempt = 1; !ResourceRelease.resources(cluster.document()).isEmpty(); attempt++) {
             List<String> resources = ResourceRelease.resources(cluster.document());
@@ -56,8 +56,8 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
         }
     }
 
-    /// Submits a change. A refusal throws only at the last attempt: the caller retries, because the configuration may have
-    /// changed.
+    /// Submits a change. A refusal is ignored before the last attempt, because the configuration may have changed and the caller
+    /// retries.
     void change(Element basis, Element changed, int attempt) {
         if (cluster.change(basis, changed) instanceof ClusterReply.Refused(var reason)
                 && attempt >= ATTEMPTS)

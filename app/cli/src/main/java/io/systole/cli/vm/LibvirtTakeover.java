@@ -21,11 +21,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// Takes domains over from libvirt, for `systole add` and `systole edit`. It gives their TPM state and UEFI variables a
-/// [StateCopy], and removes libvirt's own definitions, so that `virsh edit` and `--persistent` fail instead of having no effect.
+/// Takes domains over from libvirt, for `systole add` and `systole edit`. It copies their TPM state and UEFI variables to shared
+/// storage ([StateCopy]). It also removes libvirt's own (persistent) definitions, so that `virsh edit` and `--persistent` fail
+/// instead of having no effect.
 final class LibvirtTakeover {
-    /// @param home  the host that runs it, or else the one to query about its files
-    /// @param guest its XML, if it runs
+    /// @param home  the host that runs the domain, or else the host to query about its files
+    /// @param guest the XML of the running guest, if any
     record Domain(
             String vm,
             Definition definition,
@@ -33,7 +34,7 @@ final class LibvirtTakeover {
             boolean isRunning,
             Optional<Definition> guest) {}
 
-    /// @param obstacle why its state can't be made safe, as a sentence
+    /// @param obstacle why the TPM state or UEFI variables can't be kept safe, as a sentence
     record Prepared(Definition definition, Optional<String> obstacle) {}
 
     private record Step(NodeName host, Call call) {}
@@ -115,8 +116,8 @@ final class LibvirtTakeover {
                                                 .map(Definition::uuid)
                                                 .orElseGet(() -> UUID.randomUUID().toString())),
                         obstacle.isPresent() ? former : copy);
-        // The agent removes libvirt's own definition before a start, which deletes a TPM that is
-        // not persistent there.
+        // The resource agent removes libvirt's own definition before a start. That deletes the TPM
+        // state, unless libvirt's definition marks the TPM as persistent.
         if (!definition.isTpmKept() || obstacle.isEmpty())
             redefinitions.add(new Call(Verb.REDEFINE, kept.name(), kept.text()));
         if (obstacle.isEmpty()) save(domain, kept, unsafe);
@@ -192,8 +193,8 @@ final class LibvirtTakeover {
         hosts.change(everywhere(redefinitions), remedy);
     }
 
-    /// Removes libvirt's own definitions. Call it once the cluster has the new ones: until then a repeated command must find the
-    /// domains.
+    /// Removes libvirt's own definitions. Call it only when the cluster has the new definitions: until then, a repeated command
+    /// must still find the domains in libvirt.
     void finish(String remedy) {
         hosts.change(everywhere(removals), remedy);
     }

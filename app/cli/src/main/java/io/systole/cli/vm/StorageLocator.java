@@ -62,7 +62,7 @@ final class StorageLocator {
 
     /// Returns the hosts that can use a path now, the preferred one first.
     ///
-    /// @throws Failure if its storage runs nowhere
+    /// @throws Failure if the resource that provides the path runs nowhere
     List<NodeName> users(String path, NodeName preferred) {
         Optional<String> resource = on(preferred).resource(path);
         var able = new ArrayList<>(hosts.answering());
@@ -76,16 +76,16 @@ final class StorageLocator {
         return able;
     }
 
-    /// Returns the hosts on which a definition is read and written. On shared storage that is only one.
+    /// Returns the hosts on which a definition is read and written. For a file on shared storage, this is a single host.
     DefinitionCopies.FileHosts keepers(String file, NodeName preferred) {
         List<NodeName> able = users(file, preferred);
         boolean isShared = on(preferred).isShared(file);
         return new DefinitionCopies.FileHosts(isShared ? List.of(able.getFirst()) : able, isShared);
     }
 
-    /// Returns the resources that provide the files, including optional images, because QEMU keeps their storage busy too.
+    /// Returns the resources that provide the VM's files. Optional images count too, because QEMU keeps their storage busy.
     ///
-    /// @throws Failure if another host could not use one of them, unless that is overridden
+    /// @throws Failure if another host could not use a required file, unless `isForced` is set
     List<String> resources(String vm, List<HostUse> uses, NodeName home, boolean isForced) {
         for (HostUse use : uses)
             if (use.isRequiredFile() && !isForced)
@@ -127,7 +127,7 @@ final class StorageLocator {
                                         : "remove it from the VM"));
     }
 
-    /// Returns warnings about risks of these disks that cause no refusal.
+    /// Returns warnings about these disks, for risks that don't justify a refusal.
     ///
     /// @param options the VM's `migrate_options`
     List<String> warnings(

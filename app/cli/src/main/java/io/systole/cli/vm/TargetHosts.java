@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Sends the file and hypervisor calls of `systole add` and `systole edit` to the hosts, in parallel, and turns errors into a
-/// [Failure]. Each online cluster node must answer; other hosts are used if they do.
+/// [Failure]. Each online cluster node must answer; offline hosts and remote nodes are used only if they answer.
 final class TargetHosts {
     static final List<String> EXIT_CODES =
             List.of(
@@ -73,7 +73,7 @@ final class TargetHosts {
             throw new Failure(
                     Failure.NOT_ALLOWED,
                     "Only root may use %s, because it writes files on all hosts.".formatted(name));
-        // Until then the hosts seem offline, and the VMs stopped.
+        // Until this host has joined, all hosts seem offline and all VMs stopped.
         if (!CibValues.isAnyHostOnline(cluster.document()))
             throw new Failure(
                     Failure.UNAVAILABLE, "Try again when this host has joined the cluster.");
@@ -88,7 +88,7 @@ final class TargetHosts {
         return answering.stream().filter(it -> CibValues.isOnline(cluster.document(), it)).toList();
     }
 
-    /// Sends the first call to all hosts, and drops those that don't answer.
+    /// Sends a command's first call to all hosts. Hosts that don't answer are left out of [#answering] from then on.
     Map<NodeName, Reply> survey(Call call) {
         var replies = new LinkedHashMap<NodeName, Reply>();
         inParallel(answering, _ -> List.of(call))
@@ -125,7 +125,7 @@ final class TargetHosts {
         return reply;
     }
 
-    /// Sends the calls and returns the replies by host and call. Each is OK or absent, because an error throws.
+    /// Sends the calls and returns the replies by host and call. Each reply is `OK` or `ABSENT`; an error throws a [Failure].
     Map<NodeName, Map<Call, Reply>> read(
             List<NodeName> hosts, Function<NodeName, List<Call>> calls) {
         return ask(hosts, calls, UNCHANGED);

@@ -24,8 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Adds domains to the cluster as resources, for `systole add`. It saves their state, copies the definitions and disables
-/// autostart before it creates the resources, because an agent can't see a guest without its definition.
+/// Adds domains to the cluster as resources, for `systole add`. It first saves their TPM state and UEFI variables, copies the
+/// definitions to the hosts and disables autostart. Only then does it create the resources, because a resource agent can't see a
+/// guest without its definition.
 final class VmImporter {
     private static final String REPEAT =
             "The cluster is unchanged. Repeat the command to continue.";
@@ -239,8 +240,8 @@ final class VmImporter {
                         takeover.saveState(REPEAT);
                         copies.write(REPEAT);
                         hosts.change(autostarts, REPEAT);
-                        // With the history of a former resource of this name, a host would not
-                        // be probed.
+                        // A host would skip the probe if it still had the history of a former
+                        // resource with this name.
                         histories.erase(ids);
                         isPrepared = true;
                     }
