@@ -124,7 +124,7 @@ final class ApiService {
         try {
             return own.isPresent() && PeerProof.isValid(password, own.get(), peers, Instant.now());
         } catch (ToolException unknown) {
-            // The caller logs the refusal, and asks again.
+            // The other host's daemon logs the refusal, and tries again.
             return false;
         }
     }
@@ -143,8 +143,8 @@ final class ApiService {
         return "%s:%d".formatted(address.getHostString(), address.getPort());
     }
 
-    /// Returns the address to announce. It is only a port if the daemon listens on all addresses; the others then use the host's
-    /// name.
+    /// Returns the address to announce. If the daemon listens on all addresses, this is only `:PORT`; the other hosts then use
+    /// this host's name.
     private static String forPeers(InetSocketAddress address) {
         return address.getAddress().isAnyLocalAddress() ? ":" + address.getPort() : text(address);
     }

@@ -44,7 +44,10 @@ final class Daemon {
     private final RecurringFailure connection;
     private final HistoryWriter history;
     private final MissedHistory missed;
+
+    /// How long Corosync takes to give up a silent host. It is added to each CIB in the journal.
     private volatile Optional<Duration> lossDelay = Optional.empty();
+
     private volatile Optional<Identity> self = Optional.empty();
 
     /// The size of the heap after the last collection that [#releaseMemory] has asked for.
@@ -71,7 +74,7 @@ final class Daemon {
         startThread(
                 "requests",
                 () -> {
-                    // Before the server starts, which takes seconds.
+                    // Advance the requests first, because starting the API server takes seconds.
                     requests.runOnce();
                     startThread("service", () -> serve(cluster));
                     startThread("history", () -> missed.run(() -> self));
@@ -140,7 +143,8 @@ final class Daemon {
         missed.trigger();
     }
 
-    /// By itself the serial collector frees old CIBs only when the heap has reached its limit.
+    /// Runs the garbage collector if the heap has grown. By itself the serial collector frees old CIBs only when the heap has
+    /// reached its limit.
     private void releaseMemory() {
         if (Runtime.getRuntime().totalMemory() <= collectedHeap) return;
         System.gc();

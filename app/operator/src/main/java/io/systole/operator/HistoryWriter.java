@@ -37,7 +37,8 @@ final class HistoryWriter {
         this.status = tasks.task("history", "The history is written again.");
     }
 
-    /// Opens the journal without waiting for Pacemaker, which makes the files of earlier versions unreadable for other users.
+    /// Opens the journal without waiting for Pacemaker. Opening also takes other users' read access from the files that earlier
+    /// versions of Systole wrote.
     synchronized void open() {
         try {
             journal = new Journal(directory, kept);
@@ -49,7 +50,7 @@ final class HistoryWriter {
     synchronized void write(CibUpdate update) {
         Instant now = clock.instant();
         if (now.isBefore(nextAttempt)) return;
-        // Until it has joined the cluster, Pacemaker knows only an old copy, from disk.
+        // Until this host has joined the cluster, its Pacemaker has only an old CIB from disk.
         boolean isOld = CibValues.dc(update.document()).isEmpty();
         try {
             if (journal == null) journal = new Journal(directory, kept);

@@ -31,10 +31,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Fills the gaps in this host's journal from the other hosts' daemons: the times when it was off or disconnected, and before its
-/// first start. It also announces this daemon's address, so that they can do the same.
+/// Fills the gaps in this host's journal from the journals of the other hosts. Gaps are the times when this `systoled` was off or
+/// disconnected, and the time before its first start. It also announces this daemon's address, so that the other hosts can fill
+/// their gaps.
 final class MissedHistory {
-    /// After its start a host needs some time to join the cluster, and the others may start at the same time.
+    /// The waits between attempts. A host that has started needs time to join the cluster, and the others may be starting too.
     static final List<Duration> PAUSES =
             Stream.of(2, 5, 10, 10, 15, 15, 30, 30, 60).map(Duration::ofSeconds).toList();
 

@@ -5,8 +5,8 @@ import java.time.Duration;
 
 /// A step of `systoled` that is repeated forever in a thread of its own.
 ///
-/// An exception in the step is a bug. It is reported as a failure of the task and the step is repeated, because a daemon that
-/// ended on each attempt would leave gaps in the history.
+/// An exception in the step is a bug. It is reported as a failure of the task, and the step is repeated. The daemon does not
+/// exit, because repeated exits would leave gaps in the journal.
 ///
 /// @param name        the name of the thread
 /// @param consequence what does not work while the step throws, as a sentence without a full stop

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 /// The task of `systoled` that drives operator requests to completion: it advances maintenance runs, and removes location rules
 /// and notes that have served their purpose.
 ///
-/// A request's progress is in the CIB, so any host could continue it; only the DC does. While the DC changes, two hosts may try
-/// for a moment: then the slower one's step is refused.
+/// A request's progress is in the CIB, so any host could continue the request, but only the DC does. While the DC changes, two
+/// hosts may try for a moment. Then the CIB change of the slower host is refused.
 ///
 /// @param isCoordinator whether this host is the DC according to a CIB
 record RequestDriver(

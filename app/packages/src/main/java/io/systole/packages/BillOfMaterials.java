@@ -30,15 +30,17 @@ import java.util.zip.ZipFile;
 
 /// Writes the software bill of materials of the packages, and the third-party notices that follow from it.
 ///
-/// Maven's bill lists the libraries. This keeps those that are really packaged, and adds the Java runtime and the web UI's
-/// library and fonts. It must run on the packaged runtime, whose version and modules it records.
+/// Maven's bill lists the libraries. This program keeps the libraries that are really packaged, and adds the Java runtime and the
+/// web UI's library and fonts. It records the version and modules of the JVM that runs it, so it must run on the packaged
+/// runtime.
 public final class BillOfMaterials {
     private static final Pattern LEGAL =
             Pattern.compile("(?i)(META-INF/)?[^/]*(LICENSE|NOTICE)[^/]*(?<!\\.class)");
 
     private BillOfMaterials() {}
 
-    /// @param arguments Maven's bill, the directory of the jars, the package's version, that of lit-html, and where to write
+    /// @param arguments Maven's bill, the directory of the jars, the package's version, lit-html's version, and the output
+    /// directory
     public static void main(String[] arguments)
             throws IOException, MalformedJson, NoSuchAlgorithmException {
         var maven = (Map<?, ?>) JsonReader.read(Files.readString(Path.of(arguments[0])));

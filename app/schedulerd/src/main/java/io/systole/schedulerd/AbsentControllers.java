@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Delays scheduling for up to 30 s while a host's Pacemaker controller has died, so that the host is not fenced.
+/// Delays scheduling for up to 30 s after a host's Pacemaker controller has died, so that the host is not fenced.
 ///
 /// Pacemaker restarts the controller within seconds, and the host's resources keep running. But the next DC may request a plan
-/// before that, and any scheduler would then fence the host with all its healthy resources. A host that has left the membership
-/// is not waited for.
+/// before the restart, and any scheduler would then fence the host with all its healthy resources. A host that has left the
+/// membership is not waited for.
 final class AbsentControllers {
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 

@@ -28,7 +28,8 @@ final class ConfigurationProblems {
         return CibValidator.validate(CibValues.withStatus(document, Element.of("status")), NAME);
     }
 
-    /// Validates the configuration if it has changed, and returns the series of saved inputs that its problems call for.
+    /// Validates the configuration if it has changed, and returns the series in which to save the input: `pe-error`, `pe-warn` or
+    /// `pe-input`, according to the worst problem.
     InputSeries check(Element document) {
         var now =
                 Stream.of("admin_epoch", "epoch", "crm_feature_set", "validate-with")

@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 /// Logs each decision of the scheduler daemon and saves its input CIB. The log lines use the wording of Pacemaker's own
 /// scheduler, which tools search for.
 ///
-/// Compressing a large CIB takes a second, so a background thread saves them, one at a time, and the next request does not wait.
+/// Compressing a large CIB takes a second, so a background thread saves the CIBs, one at a time, and the next request does not
+/// wait.
 final class DecisionLog {
     private final InputArchive archive;
     private final PacemakerLog log;
@@ -72,7 +73,7 @@ final class DecisionLog {
             archive.save(slot, request.document(), decision.at());
             return true;
         } catch (IOException unwritable) {
-            // Once is enough: the next one will most likely fail as well.
+            // Warn only once: the next save will most likely fail as well.
             if (wasDiskUsable)
                 log.warning(
                         "Inputs can't be saved: %s. Scheduling continues; make sure that %s has free space and is writable."

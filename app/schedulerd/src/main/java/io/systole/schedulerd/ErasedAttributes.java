@@ -12,9 +12,9 @@ import java.util.Optional;
 
 /// Delays scheduling for up to 10 s while a host's transient attributes are missing from the CIB.
 ///
-/// When a controller dies, as the DC's does with its scheduler, the others erase the attributes of its host. The attribute
-/// daemons still have them, and so see no reason to write them again. A plan without them would move all that depends on
-/// `pingd` or on a promotion score.
+/// When a host's controller dies, the other controllers erase that host's attributes from the CIB. (The DC's controller dies
+/// whenever its scheduler does.) The attribute daemons still have the values, and so don't write them again. A plan without the
+/// attributes would move every resource that depends on `pingd` or on a promotion score.
 final class ErasedAttributes {
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Publishes why resources are held, and the scheduler daemon's notices, as node attributes, which `crm_mon -A` shows. It also
-/// takes false alarms out of fail counts.
+/// Writes the node attributes by which `crm_mon -A` shows the reasons for holds and the scheduler daemon's notices. It also
+/// subtracts false alarms from fail counts.
 ///
-/// Each change of an attribute causes a new scheduler request, so only differences are written, and only when that aborts no
-/// transition.
+/// Each change of an attribute causes a new scheduler request, so only differences are written, and only while the cluster is
+/// idle, when no transition can be aborted.
 record PublishedAttributes(NodeAttributes attributes) {
     private static final String PREFIX = "stays-";
 
@@ -48,7 +48,7 @@ record PublishedAttributes(NodeAttributes attributes) {
             if (!wanted.containsKey(place)) attributes.delete(place.node(), place.attribute());
     }
 
-    /// Overwrites fail counts that include a false alarm beside real failures, because Pacemaker can't clear only one of them.
+    /// Overwrites fail counts that include a false alarm beside real failures, because Pacemaker can clear only a whole count.
     private void correctFailCounts(List<UnconfirmedFailureState> failures) {
         for (UnconfirmedFailureState failure : failures)
             if (failure instanceof UnconfirmedFailureState.Refuted refuted)

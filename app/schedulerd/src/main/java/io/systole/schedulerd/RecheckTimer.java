@@ -11,14 +11,17 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/// Triggers a new scheduler request when `cluster-recheck-interval=0` has turned off the controller's own timer, and with it
-/// `recheck-by`. Otherwise a failed migration would never be retried, and a drain would stop halfway.
+/// Triggers a new scheduler request at the time that a transition graph names in `recheck-by`. The controller normally does this,
+/// but `cluster-recheck-interval=0` turns its timer off. Without a new request a failed migration would never be retried, and a
+/// drain would stop halfway.
 ///
-/// The trigger is a change of a node attribute. That would abort a running transition, so it waits until the controller is idle.
+/// The trigger is a change of a node attribute. The change would abort a running transition, so it is made only when the
+/// controller is idle.
 final class RecheckTimer {
     private static final String ATTRIBUTE = "systole-recheck";
 
-    /// Lets the controller's own timer fire first, in case it has not seen the option, as in a second property set.
+    /// Lets the controller's own timer fire first, in case the controller has not seen the option, for example because the option
+    /// is in a second property set.
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private static final Duration POLL = Duration.ofSeconds(2);
@@ -56,7 +59,7 @@ final class RecheckTimer {
         waiting = Optional.empty();
     }
 
-    /// Continues until a request cancels it, or another host has become the DC.
+    /// Triggers a request from `when` on, repeatedly, until a request arrives or another host has become the DC.
     private void remind(String dc, Instant when) {
         try {
             Thread.sleep(Duration.between(clock.instant(), when));

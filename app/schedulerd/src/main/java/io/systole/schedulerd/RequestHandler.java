@@ -52,7 +52,8 @@ final class RequestHandler {
     /// How many failures in a row are retried under `continuity`: they may be transient, and the fallback would interrupt VMs.
     private static final int RETRIES_BEFORE_FALLBACK = 3;
 
-    /// Limits the quick rechecks after a fallback, because in some clusters Pacemaker's scheduler repeats the same plan forever.
+    /// After a fallback plan with actions, the controller is asked for a new request in 2 s. This limits how often in a row,
+    /// because in some clusters Pacemaker's scheduler repeats the same plan forever.
     private static final int STOCK_RECHECKS = 10;
 
     /// The call of the scheduler, which tests replace.
@@ -68,7 +69,10 @@ final class RequestHandler {
     private final StockScheduler stock;
     private final Optional<PacemakerVersion> installed;
     private final ConfigurationProblems problems;
+
+    /// The violation, last logged, that plan verification has let pass.
     private Optional<String> accepted = Optional.empty();
+
     private Optional<String> planWarning = Optional.empty();
     private final ExecutorService worker =
             Executors.newSingleThreadExecutor(task ->
@@ -79,7 +83,10 @@ final class RequestHandler {
                             .unstarted(task));
     private int transition;
     private int failures;
+
+    /// How many fallback plans in a row had actions.
     private int stockPlans;
+
     private final AbsentControllers absences = new AbsentControllers();
     private final ErasedAttributes erasures = new ErasedAttributes();
     private final NodeAttributes attributes;
@@ -219,7 +226,7 @@ final class RequestHandler {
                         .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds))));
     }
 
-    /// Describes one of the violations, chosen so that it is the same in each plan.
+    /// Describes one of the violations: the alphabetically first, so that successive plans give the same text.
     private static Optional<String> words(List<PlanViolation> violations) {
         return violations.stream().map(PlanViolation::words).min(Comparator.naturalOrder());
     }
@@ -286,7 +293,8 @@ final class RequestHandler {
         boolean hasWork =
                 graph.selfAndDescendants()
                         .anyMatch(step -> step.is("rsc_op") || step.is("crm_event"));
-        // The notice is published once the cluster is idle, which only another request shows.
+        // The notice is published only when the cluster is idle. So ask for another request, whose
+        // plan shows whether any work is left.
         stockPlans = hasWork ? stockPlans + 1 : 0;
         Optional<Instant> again =
                 hasWork && stockPlans <= STOCK_RECHECKS

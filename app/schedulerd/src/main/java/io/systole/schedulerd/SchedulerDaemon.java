@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// The server of `pacemaker-schedulerd`: receives the requests of Pacemaker's controller, replies with transition graphs, and
 /// logs and saves each decision.
 ///
-/// libqb's thread only receives, because a controller that can't deliver its next request restarts. Another thread decides. The
+/// libqb's thread only receives, and another thread decides: the controller restarts if it can't deliver its next request. The
 /// reply goes out before anything touches the disk.
 final class SchedulerDaemon {
     /// The buffer size that Pacemaker's own daemons ask for.
@@ -158,7 +158,8 @@ final class SchedulerDaemon {
         uncollected++;
     }
 
-    /// By itself the serial collector frees old CIBs only when the heap has reached its limit, a quarter of the host's memory.
+    /// Runs the garbage collector between requests. By itself the serial collector frees old CIBs only when the heap has reached
+    /// its limit, a quarter of the host's memory.
     private void giveMemoryBack() throws InterruptedException {
         if (!requests.isEmpty() && uncollected < MOST_UNCOLLECTED) return;
         uncollected = 0;

@@ -21,14 +21,14 @@ record SchedulerSettings(
         Duration calculation,
         Duration stallLimit,
         int warmUps) {
-    /// The controller waits for two minutes; after that Pacemaker ends on its host.
+    /// Both limits are below two minutes. If the controller has no reply by then, Pacemaker ends on the controller's host.
     private static final Duration CALCULATION = Duration.ofSeconds(60);
 
     private static final Duration STALL_LIMIT = Duration.ofSeconds(100);
 
     private static final int WARM_UPS = 30;
 
-    /// Returns a copy with another service name and input directory, so that it can run beside a cluster.
+    /// Returns a copy with another service name and input directory, so that a training daemon can run beside the real one.
     SchedulerSettings forTraining(String otherService, Path otherInputs) {
         return new SchedulerSettings(
                 otherService, transport, otherInputs, simulator, calculation, stallLimit, warmUps);

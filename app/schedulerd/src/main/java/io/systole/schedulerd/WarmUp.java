@@ -14,7 +14,7 @@ import java.util.function.Function;
 /// Schedules an example cluster after the daemon's start and discards the results, so that the JIT has compiled the scheduler
 /// before it is needed: most hosts get their first real request when the DC has just died.
 final class WarmUp {
-    /// Three events under two policies.
+    /// Three cases (a lost host, a drained host, no event), each under both policies.
     static final int DIFFERENT_REQUESTS = 6;
 
     private final Function<SchedulerRequest, String> planning;

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 /// Ends the scheduler daemon when a task takes too long.
 ///
-/// Pacemaker restarts a dead daemon within a second, but a hanging one ends Pacemaker on its host. If no thread runs at all, the
-/// launcher script kills the process; it can detect that because this timer wakes every ten seconds.
+/// Pacemaker restarts a dead daemon within a second, but a hanging daemon causes Pacemaker to end on this host. The timer here
+/// also wakes every ten seconds. So the launcher script can detect that no thread runs at all, and then kills the process.
 final class Watchdog {
     private final Duration limit;
     private final Runnable end;

@@ -13,7 +13,8 @@ import java.util.List;
 
 /// Creates and loads the self-signed TLS certificate of `systoled`, with the `keytool` of its Java runtime.
 ///
-/// It is valid for ten years, so that clients seldom have to trust a new one. A start during the last year replaces it.
+/// The certificate is valid for ten years, so that clients seldom have to trust a new one. If `systoled` starts during the last
+/// year, the certificate is replaced.
 public final class OwnCertificate {
     private static final int DAYS = 3650;
 

@@ -13,8 +13,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The entry point of the root helper, the program `helper`, which does as root what `systoled`, libvirt's hook and the commands
-/// need.
+/// The entry point of the root helper, the program `helper`. It runs privileged operations for `systoled`, libvirt's hook and the
+/// `systole` commands. *State files* are a guest's TPM state and UEFI variables.
 ///
 /// | arguments | what it does |
 /// |---|---|

@@ -19,14 +19,15 @@ import java.util.Base64;
 /// Creates and verifies the signed password with which one `systoled` signs in at another: `TIME.CERTIFICATE.SIGNATURE`. The
 /// signature covers the time and the fingerprint of the recipient, so the recipient can't use the proof elsewhere.
 ///
-/// TLS client authentication would make browsers ask for a certificate, and an administrator's certificate may not allow it.
+/// TLS client authentication is not used: it would make browsers ask for a certificate, and an administrator's certificate may
+/// not allow it.
 public final class PeerProof {
     /// How far a proof's time may be in the past or future, because the hosts' clocks may differ.
     static final Duration VALIDITY = Duration.ofMinutes(5);
 
     private PeerProof() {}
 
-    /// @param recipient the fingerprint of its certificate
+    /// @param recipient the fingerprint of the recipient's certificate
     static String make(ServerCertificate own, String recipient, Instant now)
             throws GeneralSecurityException {
         var signature = signature(own.certificate().getPublicKey());
@@ -51,7 +52,7 @@ public final class PeerProof {
         if (Math.abs(now.getEpochSecond() - time) > VALIDITY.toSeconds()) return false;
         try {
             byte[] certificate = Base64.getDecoder().decode(parts[1]);
-            // First, so that no stranger's certificate is parsed.
+            // Check the fingerprint first, so that no stranger's certificate is parsed.
             if (!peers.knows(ServerCertificate.fingerprint(certificate))) return false;
             PublicKey key =
                     CertificateFactory.getInstance("X.509")
@@ -66,7 +67,7 @@ public final class PeerProof {
         }
     }
 
-    /// Returns the text to sign. The key also signs TLS handshakes, none of which begins like this.
+    /// Returns the text to sign. The key also signs TLS handshakes, but no handshake data begins like this text.
     private static byte[] statement(String recipient, long time) {
         return ("systoled signs in at " + recipient + " at " + time).getBytes(UTF_8);
     }

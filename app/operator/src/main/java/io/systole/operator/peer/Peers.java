@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Announces this `systoled` to the other hosts, and finds theirs. Each publishes `ADDRESS FINGERPRINT` in a node attribute,
-/// which Pacemaker logs, so it must hold no secret.
+/// Announces this `systoled` to the other hosts, and finds their daemons. Each daemon publishes `ADDRESS FINGERPRINT` in a node
+/// attribute. Pacemaker logs the value, so it must hold no secret.
 public final class Peers {
     private static final String ATTRIBUTE = "systoled";
 

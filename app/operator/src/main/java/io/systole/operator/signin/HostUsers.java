@@ -58,7 +58,7 @@ public final class HostUsers implements Authenticator {
         }
     }
 
-    /// A process keeps the groups that it was started with, so they are looked up again.
+    /// Looks up the user's present groups, because the user's process still has the groups that it was started with.
     @Override
     public Optional<UserRole> roleOf(String user) {
         try {

@@ -16,7 +16,7 @@ import java.lang.invoke.MethodHandles;
 /// Verifies a password and its account through PAM, as a login does. So users of a directory service, expired accounts and locks
 /// after too many attempts are respected.
 ///
-/// @param service the name of its rules in `/etc/pam.d`
+/// @param service the name of the PAM configuration in `/etc/pam.d`
 record Pam(String service) {
     // From pam_appl.h and _pam_types.h, which all versions share.
     private static final int SUCCESS = 0;
@@ -76,7 +76,7 @@ record Pam(String service) {
         }
     }
 
-    /// The PAM conversation: answers each prompt without echo with the password, and no other prompt.
+    /// The PAM conversation: gives the password to each prompt that hides its input, and answers no other prompt.
     private record Conversation(MemorySegment password) {
         MemorySegment in(Arena arena) throws ReflectiveOperationException {
             MethodHandle answer =
@@ -84,7 +84,7 @@ record Pam(String service) {
             return LINKER.upcallStub(answer, CONVERSATION, arena);
         }
 
-        /// PAM frees what it gets here. Nothing may be thrown: that would end the JVM.
+        /// PAM frees the responses. Nothing may be thrown: that would end the JVM.
         @SuppressWarnings("unused") // PAM calls it
         int answer(int count, MemorySegment prompts, MemorySegment answers, MemorySegment data) {
             try {

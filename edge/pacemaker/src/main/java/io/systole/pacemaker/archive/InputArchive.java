@@ -25,7 +25,7 @@ import java.util.Optional;
 ///
 /// The path is reserved before the CIB is saved, so that the reply to the controller need not wait for the disk.
 public final class InputArchive {
-    /// The bzip2 block size. It needs 10 MB less memory than large blocks, and the files are only a little longer.
+    /// The bzip2 block size. Small blocks need 10 MB less memory than large ones, and the files are only a little longer.
     private static final int SMALL_BLOCKS = 1;
 
     private final Path directory;

@@ -6,7 +6,7 @@ public enum InputSeries {
     INPUT("pe-input", 4000),
     /// A node is to be fenced, or the configuration has warnings.
     WARNING("pe-warn", 5000),
-    /// The configuration has errors, or Systole failed on it. That may last, so these must not fill the disk either.
+    /// The configuration has errors, or Systole failed on it. Such a state may last, so this series has a limit too.
     ERROR("pe-error", 5000);
 
     private final String prefix;

@@ -29,15 +29,15 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A task of `systoled` that fetches missing or outdated copies of managed VM definitions from other hosts, and records in the
-/// CIB whether this host's copies are current. Not thread-safe.
+/// A task of `systoled` that fetches this host's missing or outdated copies of VM definitions from other hosts, and records in
+/// the CIB whether the copies are current. It covers only managed definitions, which have a version in the CIB. Not thread-safe.
 public final class CopyRepairer {
     /// The pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofSeconds(1);
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    /// The retry intervals for a version that this host needs, and for one that it can do without.
+    /// The pause before a fetch is repeated: `RETRY` for a missing or older copy, `RARE_RETRY` for an edited or unnumbered one.
     private static final Duration RETRY = Duration.ofSeconds(10);
 
     private static final Duration RARE_RETRY = Duration.ofMinutes(5);
@@ -205,7 +205,8 @@ public final class CopyRepairer {
         });
     }
 
-    /// Cleans up the repaired VMs: an agent without its definition reports "not installed", which bans the VM from this host.
+    /// Cleans up the histories of the repaired VMs. If the definition was missing, the resource agent has reported "not
+    /// installed", which bans the VM from this host.
     private void finish(List<String> repaired) throws IOException {
         if (repaired.isEmpty()) return;
         repaired.forEach(attempts::remove);

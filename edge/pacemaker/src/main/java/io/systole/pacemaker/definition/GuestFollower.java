@@ -34,13 +34,13 @@ import org.jspecify.annotations.Nullable;
 /// A task of `systoled` that updates a VM's definition when its guest on this host switches to another disk image, as after a
 /// snapshot. Thread-safe.
 ///
-/// The change is first noted in the CIB, which is quick and keeps the VM from starting on the old image. Then a managed
-/// definition is updated, and the note removed.
+/// The change is first noted in the CIB. The note is quick to write, and keeps the VM from starting on the old image. If Systole
+/// manages the definition, the files are then updated and the note is removed.
 public final class GuestFollower {
     /// The pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /// A shorter failure may be a restart of libvirt or of the root helper.
+    /// How long a failure stays unreported, because it may be a restart of libvirt or of the root helper.
     private static final Duration TOLERATED = Duration.ofSeconds(10);
 
     private final NodeName host;
@@ -52,7 +52,9 @@ public final class GuestFollower {
     private final Consumer<String> log;
     private final GuestTracker tracker = new GuestTracker();
 
+    /// The CIB of the last poll, if that poll succeeded and found no outdated disk.
     private @Nullable Element settledCib;
+
     private List<String> running = List.of();
     private List<String> lastAnswer = List.of();
     private Optional<Instant> failingSince = Optional.empty();
@@ -151,6 +153,7 @@ public final class GuestFollower {
                 .toList();
     }
 
+    /// Fills `verdicts` from the reports, and returns the CIB with the resulting notes.
     private Element judged(
             Element document,
             List<GuestReport> reports,

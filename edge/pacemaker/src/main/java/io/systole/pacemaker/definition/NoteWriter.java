@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// Sends requests to the root helper and writes notes about VM definitions into the CIB, for [CopyRepairer] and [GuestFollower].
 /// Not thread-safe.
 final class NoteWriter {
-    /// Other hosts write their notes at the same time.
+    /// How often a change of the CIB is tried, because other hosts write their notes at the same time.
     private static final int ATTEMPTS = 10;
 
     private final NodeName host;
@@ -34,7 +34,7 @@ final class NoteWriter {
         this.helper = helper;
     }
 
-    /// A host that is joining may have an old CIB.
+    /// Returns whether this host is online. While it is still joining, its CIB may be old.
     boolean isOnline(Element document) {
         return CibValues.isOnline(document, host);
     }
@@ -71,7 +71,8 @@ final class NoteWriter {
             Element document = cluster.document();
             Element changed = change.apply(document);
             if (changed == document) return;
-            // After a split, the configuration with the most changes replaces the other.
+            // Write only with quorum: after a network split, the configuration with the most
+            // changes replaces the other.
             if (!LenientParser.isTrue(document.attribute("have-quorum", ""))
                     && !CibValues.option(document, "no-quorum-policy")
                             .equals(Optional.of("ignore")))

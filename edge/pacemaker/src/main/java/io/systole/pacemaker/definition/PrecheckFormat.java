@@ -9,7 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Formats and parses [PrecheckResult]s as `VM WORD DETAILS`, for the root helper's replies and the report that a host publishes.
+/// Formats and parses [PrecheckResult]s as `VM KIND DETAILS`, such as `web file-missing /srv/web.img`. The root helper's replies
+/// and the host reports use this format.
 public final class PrecheckFormat {
     private static final String NO_TARGET = "-";
 

@@ -67,7 +67,7 @@ public final class SshHosts implements DomainHosts {
         return List.copyOf(replies);
     }
 
-    /// Returns the script and the calls as one compound command, so that a shell runs nothing of a truncated input.
+    /// Returns the script and the calls as one compound command, so that the shell runs nothing if the input is truncated.
     static String input(List<Call> calls) throws IOException {
         var text = new StringBuilder("{\n");
         try (InputStream script = SshHosts.class.getResourceAsStream("host.sh")) {

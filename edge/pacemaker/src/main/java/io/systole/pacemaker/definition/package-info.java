@@ -1,5 +1,5 @@
-/// Reads and writes the definitions of VMs on the hosts and runs their service checks on request, by root's ssh. It also keeps
-/// this host's copies current.
+/// Uses root's ssh to read and write VM definitions on the hosts, and to run service checks on request. It also keeps this host's
+/// copies of the definitions current.
 @NullMarked
 package io.systole.pacemaker.definition;
 

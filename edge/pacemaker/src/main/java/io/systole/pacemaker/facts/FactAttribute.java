@@ -38,8 +38,8 @@ final class FactAttribute {
         boolean isKnown = value.equals(written.orElse(inCib));
         boolean isOnItsWay = Duration.between(writtenAt, now).abs().compareTo(WRITE_TIMEOUT) < 0;
         if (isKnown && (value.equals(inCib) || isOnItsWay)) return;
-        // The death of a controller erases the attribute from the CIB alone, and attrd ignores a
-        // value that it has.
+        // When a controller dies, the attribute is erased from the CIB but stays in attrd. Setting
+        // the same value again would have no effect, so attrd must refresh the CIB.
         if (isKnown) tools.refreshAttributes();
         if (value.isEmpty()) tools.deleteAttribute(HostFact.ATTRIBUTE);
         else tools.setAttribute(HostFact.ATTRIBUTE, value);

@@ -31,9 +31,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// A task of `systoled` that reports to the scheduler, as [HostFact]s, which VMs this host can't run and which stray guests it
-/// has. One thread lists the domains and another checks the files, so that a hung mount can't let the report of a running guest
-/// expire.
+/// A task of `systoled` that publishes [HostFact]s for the scheduler: the VMs that this host can't run (*defects*), and its stray
+/// guests. One thread lists the domains and another checks the VMs' files. So a hung mount blocks only the second, and the report
+/// of a stray guest does not expire.
 public final class FactReporter {
     /// The pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofMillis(500);
@@ -86,7 +86,7 @@ public final class FactReporter {
     ///
     /// @param before  the cluster when the check began
     /// @param results the latest results of each host
-    /// @return whether a second check must confirm something
+    /// @return whether a second precheck must confirm a defect
     public synchronized boolean checked(
             Snapshot before,
             List<DefectFinder.Vm> vms,
@@ -131,7 +131,8 @@ public final class FactReporter {
         if (!triggers.containsAll(present)) {
             fileSchedule.request();
             domainSchedule.request();
-            // A guest that arrives may be hidden at once.
+            // A guest that migrates here may at once be hidden from the resource agent, which would
+            // look for another domain name or for none.
             if (defects.names().values().stream().anyMatch(GuestName::isHidden))
                 domainSchedule.alert(now.now());
         }
@@ -149,7 +150,7 @@ public final class FactReporter {
         finishPoll(before, now);
     }
 
-    /// One failure may be a restart of libvirt.
+    /// Reports only the second failure in a row, because the first may be a restart of libvirt.
     private synchronized void failed(Snapshot before, String cause) {
         Snapshot now = cluster.get();
         if (listFailure.isEmpty()) domainSchedule.alert(now.now());

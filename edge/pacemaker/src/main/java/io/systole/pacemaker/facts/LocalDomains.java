@@ -37,14 +37,14 @@ record LocalDomains(Programs programs, Xl xl, Path root) {
                         .map(Guest::libvirtUri)
                         .distinct()
                         .toList())
-            // Each host would find the domains of a remote hypervisor.
+            // Skip a remote hypervisor: every host would report its domains as its own.
             if (uri.matches("\\w+(\\+unix)?:///(system)?")
                     && LibvirtRunDirectory.of(root, uri).mayHaveGuests())
                 domains.putAll(ofLibvirt(uri));
         return domains;
     }
 
-    /// The paused ones are listed first, so that one that ends between the lists isn't taken for running.
+    /// Lists the paused domains first, then all. In the other order, a paused domain that ends in between would seem to run.
     private Map<String, State> ofLibvirt(String uri) throws IOException {
         String lists = "list --name --state-paused; echo %s; list --name".formatted(SEPARATOR);
         Programs.Result answer;

@@ -3,8 +3,8 @@ package io.systole.pacemaker.facts;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Decides when this host's domains or files are polled next: at once on request, often for a while after an alert, otherwise
-/// every 30 s.
+/// Decides when this host's domains or files are polled next: at once on request, often for 20 s after a call of [#alert],
+/// otherwise every 30 s.
 final class PollSchedule {
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(30);
     private static final Duration ALERT = Duration.ofSeconds(20);

@@ -8,8 +8,8 @@ import io.systole.pacemaker.tools.ToolException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Prepares a cluster for leaving the policy `continuity`. Pacemaker's rules would interrupt resources because of failed
-/// migrations that are long over, so these resources are refreshed first.
+/// Prepares a cluster for leaving the policy `continuity`. Pacemaker's rules would interrupt a resource whose history still has
+/// an old failed migration. So such resources are refreshed first: their histories are deleted, and they are probed again.
 record ContinuityExit(
         PacemakerTools cluster,
         HandoverForecaster forecaster,
@@ -51,7 +51,7 @@ record ContinuityExit(
                         "End the cause first (a host on standby, for example), or accept it: `systole scheduler policy pacemaker --yes`."));
     }
 
-    /// Until all hosts are exchanged, either scheduler may decide.
+    /// Forecasts the change for Pacemaker's scheduler and for Systole's, because either may decide until all hosts are exchanged.
     private HandoverForecast afterContinuity() throws ToolException {
         var continuity = new PlanSource.Systole(Policy.CONTINUITY);
         HandoverForecast stock = forecaster.forecast(continuity, new PlanSource.Stock());

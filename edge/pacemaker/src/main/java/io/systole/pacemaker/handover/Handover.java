@@ -24,15 +24,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Switches this host between Pacemaker's own scheduler and Systole, and changes the cluster's policy, for `systole scheduler`.
-/// It compares the plans before and after a change first.
+/// Before each change it compares the present plan with the plan that would follow.
 ///
-/// When the daemon of the DC is exchanged, its controller restarts and another host becomes DC. For these seconds the cluster is
-/// in maintenance mode. So the DC is switched to Systole last, and this happens only once.
+/// When the scheduler daemon of the DC is exchanged, the DC's controller restarts and another host becomes DC. For these seconds
+/// the cluster is in maintenance mode. The DC is switched to Systole last, so that the DC changes only once.
 public final class Handover {
     /// The node attribute by which each running Systole reports its version.
     public static final String ATTRIBUTE = "systole-scheduler";
 
-    /// The node attribute by which `switch-scheduler` lets one host exchange at a time.
+    /// The node attribute that the script `switch-scheduler` uses as a lock, so that one host is exchanged at a time.
     private static final String TURN = "systole-exchange-turn";
 
     private static final String POLICY = "scheduling-policy";
@@ -144,8 +144,8 @@ public final class Handover {
 
     /// Makes Pacemaker's own scheduler the scheduler of this host.
     ///
-    /// Under `continuity`, `--yes` allows resetting the policy and probing resources again, but not an outage, because it is the
-    /// usual way to leave that policy.
+    /// Under `continuity`, `--yes` is the usual way to leave the policy. So the option allows resetting the policy and probing
+    /// resources again, but not an outage.
     public HandoverResult useStock(Approval approval) throws ToolException {
         Program program = local.program();
         Optional<SchedulerStatus> before = beginIfRunning(approval);
@@ -236,7 +236,8 @@ public final class Handover {
     public HandoverResult usePolicy(Policy policy, Approval approval) throws ToolException {
         SchedulerStatus before = begin(approval);
         boolean isSet = before.policy() == policy;
-        // Even if it is set already: a host with the stock scheduler may have joined since.
+        // Check even if the policy is set already: a host with the stock scheduler may have joined
+        // since.
         if (policy == Policy.CONTINUITY && approval != Approval.PLAN_ONLY) {
             var refusal = hostWithoutSystole(before, approval == Approval.GIVEN || isSet);
             if (refusal.isPresent()) return refusal.get();

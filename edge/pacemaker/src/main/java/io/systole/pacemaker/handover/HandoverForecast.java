@@ -20,7 +20,7 @@ sealed interface HandoverForecast {
         };
     }
 
-    /// Returns whether both are known to make the same plan.
+    /// Returns whether the plans before and after the change are known to be equal.
     default boolean isSame() {
         return this instanceof Compared it && it.comparison().differences().isEmpty();
     }

@@ -14,7 +14,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Predicts the effect of changing the scheduler or the policy: plans the live CIB both ways, for the same time, and compares.
+/// Predicts the effect of changing the scheduler or the policy: computes the plans before and after the change, from the same
+/// live CIB and time, and compares them.
 public final class HandoverForecaster {
     private final PacemakerTools cluster;
     private final Function<Element, Optional<Element>> stock;
@@ -46,8 +47,8 @@ public final class HandoverForecaster {
         try {
             present = plan(before, document, now);
         } catch (ToolException noPlan) {
-            // Leaving a failing scheduler must stay possible: all actions of the new one count as
-            // differences.
+            // It must be possible to replace a scheduler that fails. Its plan counts as empty, so
+            // every action of the new scheduler is a difference.
             compared = new PlanSource.Failed(before);
             present = Plan.NOTHING;
         }
@@ -59,7 +60,7 @@ public final class HandoverForecaster {
         }
     }
 
-    /// A careful administrator exchanges in maintenance mode, which would hide all differences until it ends.
+    /// Removes the option `maintenance-mode`. An administrator may set it for the exchange, and it would hide all differences.
     private static Element withoutMaintenanceMode(Element options) {
         return options.withChildren(
                 options.children().stream()

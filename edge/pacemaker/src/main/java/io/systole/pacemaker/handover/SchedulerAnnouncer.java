@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 
 /// Announces in a node attribute that Systole is the scheduler of this host, as long as this process runs.
 ///
-/// The attribute is private: only Pacemaker's attribute daemons hold it, so it does not change the CIB or cause a transition. It
-/// is lost when the host leaves the cluster or the attribute daemon dies, so it is set repeatedly.
+/// The attribute is private: only Pacemaker's attribute daemons hold it, so it does not change the CIB or cause a transition. The
+/// attribute is lost when the host leaves the cluster or the attribute daemon dies, so it is set repeatedly.
 public final class SchedulerAnnouncer {
     /// The delay of the first announcement. A daemon that can't serve has exited by then.
     private static final Duration START = Duration.ofMillis(300);

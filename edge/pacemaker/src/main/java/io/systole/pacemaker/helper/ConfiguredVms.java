@@ -58,7 +58,7 @@ final class ConfiguredVms {
                 .orElseThrow(() -> new IOException(name + " is not a node of this cluster"));
     }
 
-    /// Returns whether the cluster starts a storage resource on the VM's host before the VM.
+    /// Returns whether the cluster starts this storage resource before the VM, on the same host.
     boolean needs(String vm, String resource) {
         return !Collections.disjoint(
                 dependencies.localNeeds(vm), ResourceSettings.primitives(document, resource));

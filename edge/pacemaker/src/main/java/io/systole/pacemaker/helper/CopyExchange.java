@@ -25,14 +25,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Fetches copies of VM definitions from other hosts and pushes new versions to them, in the root helper. A copy is written only
-/// if it [DefinitionCopy#supersedes] the existing one, so a version that the caller names can at most prevent a write.
+/// The part of the root helper that fetches copies of VM definitions from other hosts, and pushes new versions to them. A copy is
+/// written only if it [DefinitionCopy#supersedes] the existing one. So a caller that names a wrong version can prevent a write,
+/// but can't force one.
 record CopyExchange(
         ConfiguredVms cluster,
         LocalDefinitions definitions,
         DomainHosts hosts,
         StorageResources.OnHost storage) {
-    /// The timeout for pushing a new version to a host. A slower host fetches it later by itself.
+    /// The timeout for pushing a new version to a host. A slower host fetches the version later by itself.
     private static final Duration FOR_A_HOST = Duration.ofSeconds(4);
 
     private Optional<DefinitionCopy> local(Guest vm) throws IOException {
@@ -58,7 +59,8 @@ record CopyExchange(
     /// @return the errors
     List<String> fetch(Map<Guest, DefinitionVersion> wanted, List<NodeName> sources)
             throws IOException {
-        // Where shared storage is not mounted, a file would land in its mount point.
+        // Skip files on shared storage: while it is not mounted, they would land in the mount
+        // point.
         var open = new ArrayList<>(wanted.keySet().stream().filter(it -> !isShared(it)).toList());
         var errors = new LinkedHashSet<String>();
         for (NodeName source : sources) {
@@ -89,10 +91,11 @@ record CopyExchange(
         return List.copyOf(errors);
     }
 
-    /// @param lacking the hosts that don't have it
+    /// @param lacking the hosts that don't have the version
     record NewVersion(DefinitionVersion version, List<NodeName> lacking) {}
 
-    /// Writes the next version, with the images that the guest uses for these devices, here and on the other hosts.
+    /// Writes the next version of the definition on this host and the others. In that version, `devices` have the images that the
+    /// running guest uses.
     NewVersion follow(
             Guest vm,
             DefinitionVersion current,

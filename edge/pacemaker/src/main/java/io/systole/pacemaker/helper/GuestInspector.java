@@ -109,10 +109,12 @@ final class GuestInspector {
         Optional<Definition> persistent =
                 definitions
                         .read(own, Definition.Kind.LIBVIRT)
-                        // An older one is a remnant that the agent could not remove.
+                        // If libvirt's own definition is older than the copy, it is a remnant that
+                        // the agent could not remove.
                         .filter(it -> it.copy().modified().isAfter(copy.copy().modified()))
                         .flatMap(it -> it.check().definition());
-        // Where the guest differs from the file too, that is reported, or is an edit.
+        // Skip devices in which the running guest differs from the file too: such a difference is
+        // reported as a change of the guest, or comes from an edit.
         if (persistent.isPresent())
             for (DeviceChange it :
                     compare(id + " in libvirt", definition, persistent.get()).changes())

@@ -46,15 +46,15 @@ import org.jspecify.annotations.Nullable;
 /// | `check TOKEN VM..` | checks the definitions. A `+` precedes a VM that runs here |
 /// | `guests TOKEN VM..` | compares the guests with their definitions, and saves their state files |
 /// | `copies TOKEN VM:NUMBER:DIGEST..` | compares this host's copies with these versions |
-/// | `fetch TOKEN HOST,.. VM:NUMBER:DIGEST..` | first gets them from those hosts |
-/// | `follow TOKEN HOST,.. VM:NUMBER:DIGEST DEVICE..` | writes a version with the guest's images, here and on those hosts |
-/// | `connect VM HOST..` | tries the connections over which the agent would migrate it |
-/// | `pause VM MILLISECONDS` | lets its outgoing migration end with a pause of this length |
-/// | `abort VM` | aborts that migration |
+/// | `fetch TOKEN HOST,.. VM:NUMBER:DIGEST..` | like `copies`, but first fetches the versions from the hosts |
+/// | `follow TOKEN HOST,.. VM:NUMBER:DIGEST DEVICE..` | writes a version with the guest's images, here and on the given hosts |
+/// | `connect VM HOST..` | tries the connections over which the agent would migrate the VM |
+/// | `pause VM MILLISECONDS` | lets the VM's outgoing migration end with a pause of this length |
+/// | `abort VM` | aborts the VM's outgoing migration |
 ///
-/// The `TOKEN` is a [ConfigurationToken].
+/// The `TOKEN` is a [ConfigurationToken], a hash that shows whether the helper's cached configuration is current.
 public final class HelperService implements RootHelper {
-    /// How long a request without a token may rely on the configuration of another.
+    /// How long a request without a token may use the cached configuration after a request with a token has confirmed it.
     private static final Duration RECENT = Duration.ofSeconds(5);
 
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");

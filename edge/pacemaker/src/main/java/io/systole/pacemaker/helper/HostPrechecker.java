@@ -28,8 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Runs the migration prechecks of this host's files in the root helper: finds what the host has and lacks for the cluster's VMs.
-/// An instance serves one request.
+/// The part of the root helper that runs the migration prechecks: it finds out whether this host has the files and bridges that
+/// the cluster's VMs need. An instance serves one request.
 final class HostPrechecker {
     private final ConfiguredVms cluster;
     private final LocalDefinitions definitions;
@@ -135,7 +135,7 @@ final class HostPrechecker {
         }
     }
 
-    /// systemd has such a link for each active unit.
+    /// Looks for the link that systemd keeps for each active unit.
     private boolean isActive(String service) {
         return Files.exists(
                 root.resolve("run/systemd/units/invocation:" + service + ".service"),

@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Reads the state and XML of the domains that libvirt runs on this host. One `virsh` call queries them all, but only those whose
-/// status file has changed. Thread-safe.
+/// Reads the state and XML of the domains that libvirt runs on this host. The results are cached. One `virsh` call queries all
+/// domains whose status file in `/run/libvirt` has changed. Thread-safe.
 final class LibvirtGuests {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -38,7 +38,8 @@ final class LibvirtGuests {
 
     /// @param state such as `running (booted)` or `paused (user)`
     record RunningDomain(String state, Definition xml) {
-        /// Another host may have the guest, with newer disks and state.
+        /// Returns whether the domain is migrating, starting or shut off. Then another host may have the guest, with newer disks
+        /// and state.
         boolean isInTransit() {
             return IN_TRANSIT.matcher(state).matches();
         }
@@ -111,7 +112,8 @@ final class LibvirtGuests {
         return Optional.ofNullable(seen.get(name)).map(Seen::domain);
     }
 
-    /// Writes the [StateCopy] into a running domain's metadata, where the hook finds it when the domain stops or migrates.
+    /// Writes the [StateCopy] into a running domain's metadata, where Systole's libvirt hook finds it when the domain stops or
+    /// migrates.
     void note(String uri, String name, StateCopy copy) throws IOException {
         Programs.Result answer =
                 virsh(

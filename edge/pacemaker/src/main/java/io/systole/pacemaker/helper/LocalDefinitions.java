@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// Reads and caches this host's copies of VM definitions. A file is read again only when it has changed. Thread-safe.
 final class LocalDefinitions {
-    /// In bytes. A parameter may name a disk image by mistake.
+    /// The largest definition, in bytes. A VM's parameter may name a disk image by mistake.
     private static final int MAX_LENGTH = 1 << 20;
 
     record Entry(DefinitionCopy copy, DefinitionPrecheck check) {}
@@ -45,8 +45,8 @@ final class LocalDefinitions {
             return Optional.of(known.entry);
         if (stamp.get().size() > MAX_LENGTH)
             throw new IOException(file + " is too large for a definition");
-        // A writer replaces the version list first, so reading it last ensures that it lists the
-        // content.
+        // A writer replaces the version list before the definition. Reading in the opposite order
+        // ensures that the list includes the definition that was read.
         byte[] content = Files.readAllBytes(Path.of(file));
         String list = Files.exists(versions) ? new String(Files.readAllBytes(versions), UTF_8) : "";
         var copy =

@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
-/// Tests the connections over which a VM would migrate, and aborts a running migration or sets its final pause through the script
-/// `migration-helper`. Runs in the root helper.
+/// The part of the root helper that tests the connections over which a VM would migrate. Through the script `migration-helper` it
+/// also aborts a running migration, or sets how long the guest may pause at the end.
 record MigrationAccess(Programs programs, Path script) {
     private static final Duration FOR_A_CONNECTION = Duration.ofSeconds(3);
     private static final Duration FOR_THE_SCRIPT = Duration.ofSeconds(50);
 
-    /// Other transports and parameters can name a program, which would run as root.
+    /// The libvirt URIs that may be tested. Other transports and parameters can name a program, which would run as root.
     private static final Pattern HARMLESS_URI =
             Pattern.compile(
                     "(qemu|xen)(\\+(ssh|tcp|tls))?://(WORD@)?(WORD|\\[[0-9A-Fa-f:]+])(:\\d+)?/system(\\?OPTION(&OPTION)*)?"

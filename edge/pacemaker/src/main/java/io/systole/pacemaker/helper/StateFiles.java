@@ -85,8 +85,8 @@ public record StateFiles(Definition domain, StateCopy copy) {
         }
     }
 
-    /// Restores the saved files. A newer local file is kept as `NAME.unsaved`: it may hold state from before a crash, or be
-    /// blank.
+    /// Restores the saved files. A newer local file is not used, because it may be blank. It is kept as `NAME.unsaved`, because
+    /// it may also hold the state from before a crash.
     void restore(LocalFiles host) throws IOException {
         requireDirectory();
         for (HostUse file : files()) {
@@ -94,11 +94,11 @@ public record StateFiles(Definition domain, StateCopy copy) {
             Path saved = saved(file);
             if (!Files.exists(saved) || isSame(saved, local)) continue;
             if (Files.exists(local)) {
-                // The source of a migration is using it.
+                // On shared storage, the source host of a migration is using the file.
                 if (host.locate(file.source()).isSharedFileSystem()) continue;
                 if (isNewer(local, saved)) replace(local, beside(saved, "unsaved"));
             }
-            // libvirt gives them to the users of QEMU and swtpm.
+            // libvirt hands the files to the users that run QEMU and swtpm.
             Files.createDirectories(local.resolveSibling(""), rights("rwx--x--x"));
             replace(saved, local);
         }
@@ -127,7 +127,7 @@ public record StateFiles(Definition domain, StateCopy copy) {
         return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
     }
 
-    /// QEMU changes the UEFI variables in place, so they are read until two readings agree.
+    /// Copies a file atomically. QEMU changes the UEFI variables in place, so the source is read until two readings agree.
     private static void replace(Path source, Path target) throws IOException {
         FileTime time;
         byte[] content;

@@ -1,5 +1,5 @@
-/// The root helper, which does for `systoled` and libvirt's hook what needs root. It acts only on the VMs of the cluster, and
-/// writes only what it has read from root's libvirt or root's files, never a text of its caller.
+/// The root helper, which runs privileged operations for `systoled` and libvirt's hook. It acts only on the VMs of the cluster.
+/// It writes only data from root's libvirt or root's files, never text that its caller supplies.
 @NullMarked
 package io.systole.pacemaker.helper;
 

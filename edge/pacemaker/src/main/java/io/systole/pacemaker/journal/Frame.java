@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
 /// @param isWhole true for a whole CIB, with which compression restarts; false for a patch to the previous one
 @SuppressWarnings("ArrayRecordComponent") // frames are never compared
 record Frame(Instant at, CibVersion version, boolean isWhole, byte[] compressed) {
-    /// The size of the length and checksum fields, which cover only the bytes after them.
+    /// The size of the two leading fields. The length and the checksum cover only the bytes after these fields.
     private static final int START = 4 + 4;
 
     private static final int METADATA_SIZE = 8 + 3 * 8 + 1;

@@ -47,7 +47,7 @@ public final class Journal implements AutoCloseable {
         Files.createDirectories(directory);
         this.files = new JournalFiles(directory);
         this.kept = kept;
-        // Earlier versions let the group read them.
+        // Earlier versions of Systole let the group read the files.
         for (Path old : files.all().values())
             if (!Files.getPosixFilePermissions(old).equals(PRIVATE))
                 Files.setPosixFilePermissions(old, PRIVATE);

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Reads past CIBs from a journal excerpt that a `systoled` supplies, of this host or another.
+/// Reads past CIBs from an excerpt of a journal. The `systoled` of this host or of another supplies the excerpt.
 public record JournalCopy(Source source) implements PastCibs {
     /// Fetches the excerpt.
     @FunctionalInterface

@@ -19,8 +19,8 @@ import java.util.Optional;
 /// @param before the last known CIB version, at `from`
 /// @param after  the next known CIB version, at `until`
 public record JournalGap(Instant from, CibVersion before, Instant until, CibVersion after) {
-    /// The tolerated clock skew between hosts. This close to the ends of a gap, only its version shows whether an entry belongs
-    /// in it.
+    /// The tolerated clock skew between hosts. If an entry's time is this close to an end of the gap, its CIB version decides
+    /// whether it belongs in the gap.
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     static Optional<JournalGap> between(Frame before, Frame after) {
@@ -64,9 +64,9 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
         }
     }
 
-    /// Returns the entries of another host that belong in the gap. A change may raise the version by more than one, and then only
-    /// its patch shows that nothing is missing. So at either end of the gap such a patch is included, with the CIB that it
-    /// applies to.
+    /// Returns the entries of another host that belong in the gap. A single change may raise the version by more than one (a
+    /// *leap*), which looks like a gap unless the change is stored as a patch. So a leap at either end of the gap is included,
+    /// with the CIB before it.
     public List<JournalEntry> knownTo(PastCibs other) throws IOException {
         var all = new ArrayList<JournalEntry>();
         other.between(earliest(), latest(), all::add);

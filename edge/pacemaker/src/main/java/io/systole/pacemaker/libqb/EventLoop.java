@@ -35,7 +35,10 @@ final class EventLoop {
     private record Watch(int events, MemorySegment function, MemorySegment data) {}
 
     private final Map<Integer, Watch> watches = new LinkedHashMap<>();
+
+    /// The `eventfd` by which [#wake] interrupts `poll`.
     private final int alarm;
+
     private volatile boolean stopping;
 
     EventLoop() {
@@ -56,7 +59,7 @@ final class EventLoop {
 
     /// Runs until it is stopped.
     ///
-    /// @param nextTimeout is called after each wake-up, and returns the longest wait for the next one in milliseconds, or -1
+    /// @param nextTimeout is called after each wake-up, and returns the longest wait for the next wake-up in milliseconds, or -1
     void run(IntSupplier nextTimeout) {
         while (!stopping) turn(nextTimeout.getAsInt());
     }

@@ -45,12 +45,12 @@ public final class IpcConnection {
         flush();
     }
 
-    /// Answers the message that is being handled. One that can't be delivered at once is lost.
+    /// Answers the message that is being handled. A response that can't be delivered at once is lost.
     public void sendResponse(byte[] message) {
         send(SEND_RESPONSE, message);
     }
 
-    /// Sends the queued events, and returns whether none is left. Those for a disconnected client are dropped.
+    /// Sends the queued events, and returns whether none is left. Events for a disconnected client are dropped.
     boolean flush() {
         while (!unsentEvents.isEmpty()) {
             if (send(SEND_EVENT, unsentEvents.element()) == TRY_AGAIN) return false;

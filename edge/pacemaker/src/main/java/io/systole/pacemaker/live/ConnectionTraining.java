@@ -12,8 +12,8 @@ import io.systole.pacemaker.wire.MessageWriter;
 import java.time.Duration;
 import java.util.List;
 
-/// Exercises the code that a [LiveCluster] needs (child processes, libqb and libbz2) without a cluster. The command line's
-/// training run calls it, so that this code gets into the JVM's AOT cache.
+/// Exercises the code that a [LiveCluster] needs (child processes, libqb and libbz2) without a cluster. The `systole` command
+/// calls it in the training run that fills the JVM's AOT cache.
 public final class ConnectionTraining {
     private static final int BUFFER_SIZE = 128 * 1024;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

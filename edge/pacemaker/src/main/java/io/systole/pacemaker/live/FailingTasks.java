@@ -24,13 +24,15 @@ public final class FailingTasks {
 
     private final Consumer<String> log;
     private final Map<TaskStatus, String> entries = new LinkedHashMap<>();
+
+    /// Whether the attribute is known to be empty.
     private boolean isWithdrawn;
 
     public FailingTasks(Consumer<String> log) {
         this.log = log;
     }
 
-    /// Returns a new status for a task to report to. Each has its own state, even if the name is the same.
+    /// Returns a new status for a task to report to. Two statuses are independent, even if they have the same name.
     ///
     /// @param name     one word
     /// @param recovery logged when the task succeeds after a failure; empty if the task logs that itself
@@ -55,8 +57,8 @@ public final class FailingTasks {
         };
     }
 
-    /// Writes only if the attribute differs, because all hosts log each change. It may differ without a change here: an earlier
-    /// run has left entries, or Pacemaker was restarted and has lost them.
+    /// Writes the failures to the attribute, but only if its value differs, because all hosts log each change. The value is read
+    /// back, because an earlier `systoled` may have left entries, or a restart of Pacemaker may have lost them.
     public void publish(NodeName host, PacemakerTools tools) throws ToolException {
         String text;
         synchronized (entries) {

@@ -39,7 +39,7 @@ final class LatestCib {
     }
 
     /// @param usual   the timeout if the CIB manager is absent
-    /// @param longest the timeout if it is present, but slow
+    /// @param longest the timeout if the CIB manager is present, but slow
     void awaitFirst(CibWatch watch, Duration usual, Duration longest) throws ToolException {
         for (long round = 0; round < longest.dividedBy(usual); round++) {
             if (await(_ -> true, usual).isPresent()) return;

@@ -58,7 +58,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     private static final Duration MOMENT = Duration.ofMillis(200);
 
-    /// How often a change is tried while status updates keep outdating it.
+    /// How often a change is tried. Each status update raises the CIB's version, and so invalidates a patch.
     private static final int ATTEMPTS = 20;
 
     private final LatestCib latest = new LatestCib();
@@ -251,7 +251,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         }
     }
 
-    /// Returns whether the DC runs Pacemaker's own scheduler, which ignores the policy. A new connection plans accordingly.
+    /// Returns whether the DC runs Pacemaker's own scheduler, which ignores the policy. Then [#confirmState] fails, so that a
+    /// command connects by itself and plans accordingly.
     private boolean isPolicyIgnored() {
         return CibValues.option(document(), "scheduling-policy")
                         .filter(it -> !it.equals("pacemaker"))

@@ -5,8 +5,8 @@ import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.time.Instant;
 
-/// Reads and renews the lease which shows that the command of a maintenance run is still alive. It is a private node attribute
-/// with the time of the last renewal, so Pacemaker drops it when the command's host leaves or is lost.
+/// Reads and renews a lease, which shows that the `systole` process of a maintenance run is still alive. The lease is a private
+/// node attribute with the time of the last renewal. Pacemaker drops the attribute when the process's host leaves or is lost.
 final class RunLeases {
     private static final String ATTRIBUTE = "systole-run-command";
 

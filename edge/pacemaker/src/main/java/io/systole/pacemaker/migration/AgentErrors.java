@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Finds the error message of a failed `virsh migrate` or `xl migrate` in Pacemaker's log. The agents leave it out of their exit
-/// reason, but Pacemaker's executor logs their standard error.
+/// Finds the error message of a failed `virsh migrate` or `xl migrate` in Pacemaker's log. The resource agents leave the message
+/// out of their exit reason, but Pacemaker's executor logs their standard error.
 final class AgentErrors {
     static final Path USUAL_LOG = Path.of("/var/log/pacemaker/pacemaker.log");
 

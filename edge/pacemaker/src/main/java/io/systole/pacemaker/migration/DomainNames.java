@@ -27,8 +27,8 @@ final class DomainNames {
 
         record Known(String value) implements Name {}
 
-        /// A name taken from the file name, which is right for libvirt's own files. If there is no such domain, report the
-        /// [#problem].
+        /// A domain name guessed from the file name. The guess is right for libvirt's own files. If there is no such domain,
+        /// report the [#problem].
         record Guessed(String value, Path file) implements Name {
             String problem() {
                 return "%s can't be read, and there is no domain '%s'".formatted(file, value);

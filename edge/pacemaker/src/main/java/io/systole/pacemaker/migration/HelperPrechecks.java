@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Requests the migration prechecks of files and connections from the root helper. Whatever it leaves unanswered becomes
-/// [PrecheckResult.Unchecked].
+/// Requests the migration prechecks of files and connections from the root helper. A precheck that the helper does not answer
+/// becomes [PrecheckResult.Unchecked].
 record HelperPrechecks(RootHelper helper) {
     /// The parameters from which the agents make the address of the target.
     private static final List<String> CONNECTION =

@@ -64,8 +64,8 @@ final class Libvirt {
         return value != null && value > limit ? OptionalLong.of(value) : OptionalLong.empty();
     }
 
-    /// Returns the downtime of the last migration, which libvirt measures with the clocks of both hosts. If it is unknown, the
-    /// history shows no pause.
+    /// Returns the downtime of the last migration, which libvirt measures with the clocks of both hosts. If the downtime is
+    /// unknown, `systole history` shows no pause.
     Optional<Duration> lastPause(Hypervisor.Guest guest) {
         try {
             return Optional.ofNullable(

@@ -84,7 +84,7 @@ public final class LoadReporter {
                 advice);
     }
 
-    /// A VM must be missing twice in a row, because it may just have left.
+    /// Reports the VMs whose domain was not found in two samples in a row. After only one, the VM may just have left this host.
     private void report(SortedMap<String, Name.Guessed> missing) {
         var lasting =
                 missing.entrySet().stream().filter(it -> notFound.contains(it.getKey())).toList();

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Reads the CPU and memory counters of this host and its guests from libvirt or Xen, and from `/proc`. Under libvirt the CPU
-/// time of this program is left out: it is small, except after its start. Not thread-safe.
+/// time of `systoled` itself is left out: it is small, except just after the daemon's start. Not thread-safe.
 final class LoadSampler {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Pattern STATISTIC = Pattern.compile("(?m)^ +([\\w.]+)=(\\d{1,19})$");

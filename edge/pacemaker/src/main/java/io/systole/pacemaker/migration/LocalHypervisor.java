@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// The [Hypervisor] that monitors and steers migrations under libvirt and Xen on this host. Xen reports neither progress nor
-/// pauses, and needs no steering: `xl` stops after five rounds.
+/// pauses, and needs no steering: `xl` stops copying memory after five rounds.
 public final class LocalHypervisor implements Hypervisor {
     /// The root helper. Besides steering migrations, it runs the prechecks and keeps definitions current.
     public static final RootHelper HELPER = RootHelper.at("/run/systole-helper.sock");
@@ -26,7 +26,7 @@ public final class LocalHypervisor implements Hypervisor {
     private final RootHelper helper;
     private final Path log;
 
-    /// The queries that have exceeded that timeout, by resource.
+    /// The queries that have exceeded [#QUERY_TIMEOUT], by resource.
     private final Map<String, CompletableFuture<Job>> slowQueries = new HashMap<>();
 
     LocalHypervisor(Programs programs, RootHelper helper, Path log) {

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Formats and parses the progress of a host's migrations as one node attribute: `vm1 0.34 125000000 12 3 20,vm2 0.50 - - - -`.
+/// Each entry has the VM and the components of its [MigrationProgress], with `-` for an absent one.
 final class MigrationProgressFormat {
     private MigrationProgressFormat() {}
 

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 public final class MigrationReporter {
     static final String ATTRIBUTE = "systole-migrations";
 
-    /// Every host logs each change of an attribute.
+    /// How often the progress is published: seldom, because every host logs each change of an attribute.
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private final PacemakerTools tools;

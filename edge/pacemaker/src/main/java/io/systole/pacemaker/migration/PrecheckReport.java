@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// The results of one host's migration prechecks, as it publishes them in a private node attribute:
 /// `TIME REQUEST BOOT|web defines 123 www|web file-missing /srv/web.img|db,web unreachable xen2 TEXT|db unchecked files - TEXT`.
 ///
-/// @param request the highest value of [#REQUEST] that the host had seen when it began
+/// @param request the highest value of [#REQUEST] that the host had seen when it began the prechecks
 record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult> results) {
     static final String ATTRIBUTE = "systole-checks";
 
@@ -39,7 +39,7 @@ record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult
                 .orElse(0);
     }
 
-    /// Returns whether this is the last report for its request.
+    /// Returns whether no connection test is pending, so that no further report follows for the same request.
     boolean isFinal() {
         return results.stream()
                 .noneMatch(it ->
@@ -56,8 +56,8 @@ record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult
                 .filter(it -> !it.isBefore(at));
     }
 
-    /// Returns the attribute's value. If that is too long, it is truncated and marked so; the results that refuse a migration
-    /// come first.
+    /// Returns the attribute's value. A value that is too long is truncated and marked as such. The results that prevent a
+    /// migration come first.
     String format() {
         var text = new StringBuilder("%d %d %s".formatted(at.getEpochSecond(), request, boot));
         int length = text.length();
@@ -74,7 +74,8 @@ record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult
         return text.toString();
     }
 
-    /// Former versions read only one resource in an entry. So only warnings, which are many and alike, share entries.
+    /// Earlier versions of Systole understand only entries with one VM. So only warnings, which are many and alike, list several
+    /// VMs in one entry.
     private List<String> entries() {
         var entries = new ArrayList<String>();
         var shared = new LinkedHashMap<String, List<String>>();
@@ -98,7 +99,7 @@ record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult
         return entries;
     }
 
-    /// Skips what it doesn't understand: another version may have written it.
+    /// Skips entries in an unknown format, which another version may have written.
     static Optional<PrecheckReport> parse(String text) {
         List<String> parts = List.of(text.split("\\|", -1));
         if (!parts.getFirst().matches("\\d{1,12} \\d{1,18} \\S+")) return Optional.empty();

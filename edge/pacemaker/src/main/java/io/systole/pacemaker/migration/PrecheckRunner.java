@@ -38,12 +38,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A task of `systoled` that runs the migration prechecks of this host, and publishes a [PrecheckReport]. The files are checked
-/// more often, for the [FactReporter].
+/// A task of `systoled` that runs the migration prechecks of this host, and publishes a [PrecheckReport]. The VMs' files are also
+/// checked between reports, because the [FactReporter] needs those results more often.
 ///
 /// Not thread-safe. A hung mount may block its thread; the host's report is then late.
 public final class PrecheckRunner {
-    /// The pause between two calls of [#update]. It delays the answer to a request.
+    /// The pause between two calls of [#update]. A request for new prechecks may wait this long.
     public static final Duration PAUSE = Duration.ofMillis(500);
 
     static final Duration INTERVAL = Duration.ofMinutes(10);
@@ -51,7 +51,7 @@ public final class PrecheckRunner {
     /// The least time between reports when only the VMs or hosts have changed, because every host logs each report.
     private static final Duration AFTER_A_CHANGE = Duration.ofSeconds(30);
 
-    /// How long the findings about files wait for the tests of connections. After that they are published first.
+    /// How long to wait for the connection tests. If they take longer, a first report is published without their new results.
     private static final Duration FOR_CONNECTIONS = Duration.ofMillis(300);
 
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
@@ -124,7 +124,7 @@ public final class PrecheckRunner {
         this.log = log;
     }
 
-    /// Makes the next update publish again. Call this when Pacemaker has been away, and has lost the report.
+    /// Makes the next update publish again. Call this when Pacemaker has been unreachable, because a restart loses the report.
     public void forget() {
         published = Optional.empty();
     }
@@ -268,7 +268,8 @@ public final class PrecheckRunner {
         return results;
     }
 
-    /// Checks the files. The host facts are published first, so that the scheduler has them when a command gets its answer.
+    /// Checks the files. The host facts are published first, so that the scheduler has them before a command that has requested
+    /// the prechecks sees the report.
     private List<PrecheckResult> files(Snapshot now) throws ToolException {
         var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
         if (!vms.isEmpty())

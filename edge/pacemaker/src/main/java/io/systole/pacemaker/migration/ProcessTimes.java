@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// A sample of the CPU time of all processes, from `/proc`. Unlike the kernel's total, it is also right for a host in a
+/// A sample of the CPU time of all processes, from `/proc`. Unlike the kernel's total, their sum is also right for a host in a
 /// container.
 ///
 /// The time of a process includes that of its ended children. So the sum stays the same when a process ends, whichever process
@@ -40,7 +40,7 @@ record ProcessTimes(Map<String, Entry> processes) {
                 try {
                     add(directory, processes);
                 } catch (IOException ended) {
-                    // Its parent has its time now.
+                    // The process has ended, and its time counts for its parent.
                 }
             }
         }
@@ -72,8 +72,8 @@ record ProcessTimes(Map<String, Entry> processes) {
         return processes.values().stream().anyMatch(it -> isOf(it, domains));
     }
 
-    /// Returns the ticks used since the earlier sample by all processes except these domains and this program. The result is
-    /// negative if a process has ended whose time no other has inherited.
+    /// Returns the ticks used since the earlier sample by all processes except these domains and this program. The result can be
+    /// negative if a process has ended and no other process has inherited its time.
     long otherTicksSince(ProcessTimes earlier, Set<String> domains) {
         long ticks = total() - earlier.total();
         for (var process : processes.entrySet()) {

@@ -35,19 +35,20 @@ public final class ReportedPrechecks {
     /// How long a `systoled` that has ended is assumed to be restarting.
     private static final Duration RESTART = Duration.ofMinutes(1);
 
-    /// The counter falls when a host leaves, so an older request proves nothing.
+    /// How long reports are compared with the number of the latest request. The request counter can fall when a host leaves, so
+    /// after this time a lower number does not prove that a report is late.
     private static final Duration REQUEST_LIFETIME = Duration.ofMinutes(1);
 
-    /// @param error why it could not be sent
+    /// @param error why the request could not be sent
     private record Request(long number, Instant at, Optional<String> error) {}
 
-    /// @param ended when its `systoled` has ended, if that was after the report
+    /// @param ended when the host's `systoled` ended, if it ended after the report
     private record ReceivedReport(PrecheckReport report, Optional<Instant> ended) {}
 
     private final PacemakerTools tools;
     private final InstantSource clock;
 
-    /// The latest request from here that is no longer waited for.
+    /// The latest request for which [#repeat] has finished waiting.
     private volatile Request latest = new Request(0, Instant.EPOCH, Optional.empty());
 
     public ReportedPrechecks(PacemakerTools tools, InstantSource clock) {
@@ -112,7 +113,7 @@ public final class ReportedPrechecks {
                 .toList();
     }
 
-    /// Requests new prechecks from all hosts, and waits up to 5 s for those that have reported before.
+    /// Requests new prechecks from all hosts, and waits up to 5 s for the hosts that have reported before.
     public void repeat(Element document) throws InterruptedException {
         Instant began = clock.instant();
         try {

@@ -23,8 +23,8 @@ final class AttributeDaemon implements AutoCloseable {
     private static final int BUFFER = 128 * 1024;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /// The back-off after an unanswered query. The daemon may hang, or expect the other header layout and log each query as an
-    /// error.
+    /// How long no query is sent after an unanswered one. The daemon may hang. Or it may expect the [HeaderLayout] of another
+    /// release, and then it logs each query as an error.
     private static final Duration PAUSE = Duration.ofSeconds(30);
 
     private final String service;
@@ -40,7 +40,8 @@ final class AttributeDaemon implements AutoCloseable {
         this.installed = installed;
     }
 
-    /// Returns the values of an attribute by host, or empty if the daemon has not answered. `attrd_updater` can then report why.
+    /// Returns the values of an attribute by host, or empty if the daemon has not answered. The caller then runs `attrd_updater`,
+    /// which can report the cause.
     synchronized Optional<Map<String, String>> query(String name) {
         if (System.nanoTime() - pausedUntil < 0) return Optional.empty();
         try {

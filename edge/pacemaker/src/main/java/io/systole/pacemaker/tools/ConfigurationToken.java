@@ -3,8 +3,8 @@ package io.systole.pacemaker.tools;
 import io.systole.cib.document.Element;
 import org.jspecify.annotations.Nullable;
 
-/// Computes a hash of the CIB's configuration, without meta-attributes and utilization. The root helper gets it with a request,
-/// and reads the configuration again only when it differs, because that is costly. Not thread-safe.
+/// Computes a hash of the CIB's configuration, without meta-attributes and utilization. Requests to the root helper carry this
+/// hash. Reading the configuration is costly, so the helper does so only when the hash changes. Not thread-safe.
 public final class ConfigurationToken {
     private @Nullable Element configuration;
     private String token = "";

@@ -24,8 +24,8 @@ public final class CorosyncVotes {
 
     /// @param ids the hosts' node ids in the CIB, which are also Corosync's
     public static Optional<Votes> ask(Programs programs, Map<NodeName, String> ids) {
-        // Pacemaker opens Corosync to the group haclient, but Corosync looks only at a process's
-        // first group.
+        // Pacemaker gives the group haclient access to Corosync, but Corosync checks only a
+        // process's primary group. So the second attempt switches to haclient with `sg`.
         return ask(programs, COMMAND, ids)
                 .or(() ->
                         ask(

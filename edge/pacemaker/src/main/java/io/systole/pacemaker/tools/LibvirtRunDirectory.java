@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/// The directory in which a libvirt driver keeps a status file for each running domain. It shows whether libvirt must be queried
-/// at all; a query costs a process, and would start a socket-activated libvirt.
+/// The directory in which a libvirt driver keeps a status file for each running domain. The files show whether libvirt must be
+/// queried at all; a query costs a process, and would start a socket-activated libvirt.
 public record LibvirtRunDirectory(Path path) {
     /// @param root the root of the file system
     public static LibvirtRunDirectory of(Path root, String uri) {

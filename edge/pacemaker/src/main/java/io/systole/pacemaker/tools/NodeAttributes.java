@@ -18,7 +18,7 @@ public interface NodeAttributes {
     /// Makes Pacemaker write all attributes of all nodes to the CIB again.
     void refresh();
 
-    /// @param log receives a failure, once until the tool has worked again
+    /// @param log receives the first failure, and no other until `attrd_updater` has succeeded again
     static NodeAttributes byTool(Programs programs, Consumer<String> log) {
         return new ByTool(programs, log, new AtomicBoolean());
     }

@@ -74,8 +74,8 @@ public final class PacemakerTools {
                 .adding(xml("cibadmin", "--query", "--local", "--scope", "configuration"));
     }
 
-    /// Returns the configuration with an empty status and with the attributes of the `cib` element, which are needed to interpret
-    /// it.
+    /// Returns the configuration with an empty status. The attributes of the `cib` element are included, because they are needed
+    /// to interpret the configuration.
     public Element withoutStatus() throws ToolException {
         return xml("cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children")
                 .withChildren(configured().children())
@@ -90,10 +90,10 @@ public final class PacemakerTools {
 
     /// Returns the version to which a patch of this CIB must refer: that of the DC.
     ///
-    /// Each host checks a patch against its own copy, and one that has just joined may have counted more updates than the DC. A patch
-    /// that only such hosts accept gives them a higher epoch, and from then on they refuse the DC's copy.
+    /// Each host checks a patch against its own copy of the CIB. A host that has just joined may have a higher update count than
+    /// the DC. A patch for that host's version would raise the epoch only there, and the host would then refuse the DC's copy.
     ///
-    /// @return the given CIB's own version if there is no DC, or it does not answer
+    /// @return the given CIB's own version if there is no DC, or the DC does not answer
     public CibVersion versionForPatch(Element document) {
         Optional<NodeName> dc =
                 CibValues.dc(document).filter(it -> CibValues.isMember(document, it));
@@ -136,8 +136,8 @@ public final class PacemakerTools {
         return result.output() + result.errors();
     }
 
-    /// Returns the values of a node attribute, by host. The fallback, `attrd_updater`, is read in its text form: 2.1.2 has no
-    /// other.
+    /// Returns the values of a node attribute, by host. If the attribute daemon can't be queried directly, this parses the text
+    /// output of `attrd_updater`, which has no other format in Pacemaker 2.1.2.
     public Map<String, String> attribute(String name) throws ToolException {
         Optional<Map<String, String>> direct = programs.nodeAttribute(name);
         if (direct.isPresent()) return direct.get();
@@ -166,7 +166,7 @@ public final class PacemakerTools {
     private void update(String value, String... options) throws ToolException {
         var command = new ArrayList<>(List.of("attrd_updater"));
         command.addAll(List.of(options));
-        // The tool would split such a word into options.
+        // As a separate argument, a value that begins with "-" would be taken for options.
         command.addAll(
                 value.startsWith("-") ? List.of("--update=" + value) : List.of("--update", value));
         run(command.toArray(String[]::new));
@@ -242,7 +242,8 @@ public final class PacemakerTools {
                     case ON -> "--unfence";
                     case REBOOT -> "--reboot";
                 };
-        // The tool has a default of its own, which the controller does not use.
+        // Pass the cluster's timeout, as the controller does: stonith_admin has a default of its
+        // own.
         Duration timeout = FenceDevices.timeout(configured());
         String seconds = String.valueOf(Math.ceilDiv(timeout.toMillis(), 1000));
         Result result =
@@ -281,7 +282,7 @@ public final class PacemakerTools {
     /// Patches the CIB atomically from `seen` to `changed`. After any other change since `seen`, even of the status, it fails
     /// with [Reason#OUTDATED].
     ///
-    /// @param changed must have a higher epoch than `seen`. What both leave out, such as the status, stays as it is
+    /// @param changed must have a higher epoch than `seen`. A section that both leave out, such as the status, is not changed
     /// @param user    the user whom the cluster records, and whose ACLs apply; by default that of this process
     public void change(Element seen, Element changed, Optional<String> user) throws ToolException {
         try (var files = new TemporaryFiles()) {
@@ -325,8 +326,8 @@ public final class PacemakerTools {
 
     private Result start(String... command) throws ToolException {
         Result result = programs.run(LIMIT, List.of(command));
-        // Until 3.0.1, cibadmin fails like this when the CIB manager needed a new copy. A retry is
-        // safe: a patch names its version, so none applies twice.
+        // Until 3.0.1, cibadmin exits with ERROR when the CIB manager needed a new copy of the CIB.
+        // A retry is safe: a patch names its version, so none applies twice.
         boolean isRetryable = command[0].equals("cibadmin") && result.exitCode() == ERROR;
         return isRetryable ? programs.run(LIMIT, List.of(command)) : result;
     }

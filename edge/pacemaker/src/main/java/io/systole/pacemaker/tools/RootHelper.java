@@ -7,8 +7,8 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 
-/// The client interface of a helper program that runs as root behind a UNIX socket, and does for `systoled` what needs
-/// privileges. The helper answers one request on each connection, within a minute.
+/// The client interface of a helper program that runs as root behind a UNIX socket, and performs privileged operations for
+/// `systoled`. The helper answers one request on each connection, within a minute.
 @FunctionalInterface
 public interface RootHelper {
     /// The systemd unit of the helper for definitions and migrations.
@@ -29,7 +29,7 @@ public interface RootHelper {
     /// Sends a request, and returns the answer if its last line is "ok".
     ///
     /// @param program the name to use in the error message if the answer is empty
-    /// @throws IOException with the last line otherwise
+    /// @throws IOException if the last line is not "ok"; the message is that line
     default String run(String program, String request) throws IOException {
         String answer = ask(request).strip();
         String last = answer.substring(answer.lastIndexOf('\n') + 1);

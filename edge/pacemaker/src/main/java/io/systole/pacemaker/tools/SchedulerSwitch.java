@@ -7,7 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Changes which program Pacemaker runs as its scheduler on this host, by `switch-scheduler`, which is installed with Systole.
+/// Changes which program Pacemaker runs as its scheduler on this host. It calls the script `switch-scheduler`, which is installed
+/// with Systole.
 public final class SchedulerSwitch {
     /// The program that Pacemaker starts.
     public enum Program {
@@ -17,12 +18,13 @@ public final class SchedulerSwitch {
         NONE
     }
 
-    /// The program is in place, but the running daemon can't be ended without harm.
+    /// The new scheduler is in place, but starts only with Pacemaker's next start: the running daemon can't be ended without
+    /// harm.
     ///
     /// @param text why, and what to do
     public record Postponement(String text) {}
 
-    /// Longer than the script ever needs: it ends by itself.
+    /// The timeout of the script. It should never be reached, because the script ends by itself.
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
     private static final int POSTPONED = 10;
@@ -66,7 +68,7 @@ public final class SchedulerSwitch {
 
     /// Makes Systole the scheduler of this host, and replaces a running daemon of Pacemaker.
     ///
-    /// Also returns if Systole does not answer yet: the caller waits for it, or goes back to Pacemaker's own scheduler.
+    /// Returns normally even if Systole does not answer yet. The caller must then wait for Systole, or switch back.
     public Optional<Postponement> useSystole() throws ToolException {
         Result result = start("systole");
         return result.exitCode() == NO_ANSWER

@@ -41,7 +41,7 @@ public final class StockScheduler {
                                     "/dev/stdout")
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start();
-            // Killing it closes the stream that is read below.
+            // Killing the process closes the stream that is read below.
             CompletableFuture.delayedExecutor(SECONDS, TimeUnit.SECONDS)
                     .execute(process::destroyForcibly);
             try {

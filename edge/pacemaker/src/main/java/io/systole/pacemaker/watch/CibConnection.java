@@ -30,7 +30,7 @@ final class CibConnection implements AutoCloseable {
     private int number;
 
     /// @param client newly connected; is closed with this connection
-    /// @param firstTimeout the wait for the first answer: a manager that knows only the other header layout gives none
+    /// @param firstTimeout the wait for the first answer. If `layout` is wrong for its release, the CIB manager never answers
     CibConnection(IpcClient client, HeaderLayout layout, Duration firstTimeout)
             throws MalformedMessageException {
         this.client = client;

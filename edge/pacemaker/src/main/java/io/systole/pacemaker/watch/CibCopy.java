@@ -7,7 +7,7 @@ import io.systole.control.history.CibUpdate;
 import io.systole.pacemaker.wire.Notification;
 import java.util.Optional;
 
-/// The local copy of the CIB in a [CibWatch]. It applies the patch of a notification, or detects that it is out of date.
+/// The local copy of the CIB in a [CibWatch]. It applies the patch of a notification, or detects that the copy is out of date.
 record CibCopy(Element document) {
     sealed interface Outcome {
         record Updated(CibUpdate update) implements Outcome {}

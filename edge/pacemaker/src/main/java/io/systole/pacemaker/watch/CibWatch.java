@@ -24,8 +24,8 @@ public final class CibWatch implements AutoCloseable {
     /// The longest wait for a notification, and so how long the thread may outlive [#close].
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
-    /// On exit the JVM waits up to 0.3 s for a thread that is blocked in libqb. So waits start short, for the sake of short
-    /// commands.
+    /// On exit the JVM waits up to 0.3 s for a thread that is blocked in libqb. So the waits for a notification start short and
+    /// grow, which lets a short command exit quickly.
     private static final Duration FIRST_WAIT = Duration.ofMillis(10);
 
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(2);
@@ -33,10 +33,10 @@ public final class CibWatch implements AutoCloseable {
 
     /// What is known of the CIB manager.
     public enum Manager {
-        /// It has not refused a connection, however slow it may be.
+        /// The manager has not refused the connection, though it may be slow.
         PRESENT,
         ABSENT,
-        /// It answers, but its CIB can't be read.
+        /// The manager answers, but its CIB can't be read.
         UNREADABLE
     }
 
@@ -103,7 +103,8 @@ public final class CibWatch implements AutoCloseable {
         }
     }
 
-    /// Connects, and switches the header layout after a failure: only an answer shows which layout the manager knows.
+    /// Connects. Pacemaker's releases use one of two [HeaderLayout]s, and only an answer shows which. So after a failure the next
+    /// attempt uses the other layout.
     private CibConnection connect() throws MalformedMessageException {
         var client = open();
         try {

@@ -10,7 +10,8 @@ public enum CibRequest {
             <cib_command t="cib" cib_op="register" cib_clientname="%s" cib_callopt="4096"/>\
             """),
 
-    /// The first request from Pacemaker 3.0.1 on, where options cost two seconds and a failed assertion in the log.
+    /// Replaces [#REGISTER] from Pacemaker 3.0.1 on, where `cib_callopt` causes a delay of two seconds and logs a failed
+    /// assertion.
     REGISTER_WITHOUT_OPTIONS(
             """
             <cib_command t="cib" cib_op="register" cib_clientname="%s"/>\
@@ -33,7 +34,7 @@ public enum CibRequest {
         this.text = text;
     }
 
-    /// @param client the name under which Pacemaker's log shows it
+    /// @param client the name of the client in Pacemaker's log
     public String toXml(String client) {
         return text.formatted(XmlText.escaped(client));
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 ///
 /// | offset | until 3.0.0 | from 3.0.1 |
 /// |---|---|---|
-/// | 0, int32 | number of the message | the same; all parts of a message have the same |
+/// | 0, int32 | number of the message | the same; all parts of a message have one number |
 /// | 8, int32 | length of everything, with these 40 bytes | the same |
 /// | 16, int32 | error: 0 | the same |
 /// | 24, uint32 | length of the text when decompressed, with its zero byte | length of this part, with its zero byte |

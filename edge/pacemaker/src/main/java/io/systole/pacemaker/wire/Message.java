@@ -9,7 +9,7 @@ import java.io.InputStreamReader;
 
 /// A complete IPC message of Pacemaker, reassembled from its parts.
 ///
-/// @param number the message's id, which a receipt repeats
+/// @param number the message's id, which the receiver repeats in its acknowledgement (the *receipt*)
 public record Message(int number, HeaderLayout layout, int flags, MessageText text) {
     public boolean wantsReceipt() {
         return MessageFlags.has(flags, MessageFlags.WANTS_RECEIPT);

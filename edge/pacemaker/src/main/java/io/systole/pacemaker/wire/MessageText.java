@@ -5,8 +5,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/// The body of an IPC message: XML in UTF-8, without the final zero byte. A compressed body stays compressed until it is read,
-/// because a request may be outdated by then, and decompressed it is some twenty times as large.
+/// The body of an IPC message: XML in UTF-8, without the final zero byte. A compressed body stays compressed until it is read:
+/// decompressed it is some twenty times as large, and a newer request may replace it first.
 public final class MessageText {
     private final byte[] bytes;
     private final int length;
@@ -34,8 +34,8 @@ public final class MessageText {
     public byte[] whole() throws MalformedMessageException {
         if (!isCompressed) return bytes;
         try (var in = open()) {
-            // In one array of the right size: the longest texts come here, and a copy might not
-            // fit.
+            // Read into one array of the right size: the text may be too large to fit in memory
+            // twice.
             byte[] text = new byte[length];
             var _ = in.readNBytes(text, 0, length);
             return text;

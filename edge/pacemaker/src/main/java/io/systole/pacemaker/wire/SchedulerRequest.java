@@ -37,7 +37,7 @@ public record SchedulerRequest(
 
         /// A request whose CIB Systole can't parse, though Pacemaker may.
         ///
-        /// @param request with an empty CIB
+        /// @param request the request, with an empty CIB
         record Unparsed(SchedulerRequest request, InputStream document, String why)
                 implements Reading {}
     }

@@ -22,8 +22,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// A task of `systoled` that publishes this host's paused Xen guests and the domains that failed migrations have left, and
-/// removes the leftovers where that is safe. Not thread-safe.
+/// A task of `systoled` that reports this host's paused Xen guests and leftover domains of failed migrations to the other hosts.
+/// It removes a leftover domain when that is safe. Not thread-safe.
 public final class XenDomainMonitor {
     private final Xl xl;
     private final PacemakerTools tools;
@@ -32,7 +32,10 @@ public final class XenDomainMonitor {
     private final TaskStatus status;
     private final Consumer<String> log;
     private final XenPollSchedule schedule = new XenPollSchedule();
+
+    /// A random id of this process, which makes the marks in its [XenDomainReport]s unique.
     private final String run = Long.toHexString(new Random().nextLong());
+
     private List<String> logged = List.of();
 
     public XenDomainMonitor(
@@ -83,7 +86,8 @@ public final class XenDomainMonitor {
 
     /// @return the current reports of all hosts
     private List<XenDomainReport> poll(NodeName thisHost) throws IOException, ToolException {
-        // Read the others' reports first: this host's answer must be newer than they are.
+        // Read the other hosts' reports before listing the domains. This host's report confirms a
+        // guest's state to them, so it must be newer than theirs.
         Map<String, String> texts = tools.attribute(XenReportFormat.ATTRIBUTE);
         List<XenDomainReport> received = XenReportFormat.read(texts, clock.instant());
         List<XenDomainReport> own = ownReports(thisHost, received);
@@ -103,7 +107,7 @@ public final class XenDomainMonitor {
         if (received.isEmpty() && domains.stream().noneMatch(XenDomain::isUnusual))
             return List.of();
         var resources = GuestNames.on(thisHost, new XenResources(after, clock.instant()));
-        // A domain that is first seen during a migration belongs to it, and is not reported.
+        // A domain first seen during a migration is part of that migration, not a leftover.
         return XenDomainFilter.of(thisHost, received, domains, resources, run).stream()
                 .filter(it ->
                         received.contains(it)

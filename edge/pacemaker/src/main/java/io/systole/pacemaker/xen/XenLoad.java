@@ -18,7 +18,7 @@ public final class XenLoad {
 
     private XenLoad() {}
 
-    /// @param resources by the names of their guests
+    /// @param resources the resource ids, by domain name
     /// @param dom0Uses how much of its memory Domain-0 uses, in MiB
     public static LoadMeter.Sample sample(Instant now, Map<String, String> resources, long dom0Uses)
             throws IOException {
@@ -28,7 +28,8 @@ public final class XenLoad {
     static LoadMeter.Sample parse(
             String text, Instant now, Map<String, String> resources, long dom0Uses)
             throws IOException {
-        // Without this boot option Domain-0 has all memory, and gives it to the guests on demand.
+        // Without the boot option dom0_mem, Domain-0 has all memory, and gives it to the guests on
+        // demand.
         boolean isDom0Fixed = text.contains("dom0_mem=");
         var vms = new TreeMap<String, LoadMeter.Counter>();
         double otherSeconds = 0;
@@ -39,7 +40,7 @@ public final class XenLoad {
                             Double.parseDouble(row.group(4)), Long.parseLong(row.group(3)));
             String resource = resources.get(row.group(1));
             if (resource != null) vms.put(resource, counter);
-            // A migrating guest counts on its other host.
+            // Skip the extra domain of a migration: its guest is counted on the other host.
             else if (XenDomain.guest(row.group(1)).equals(row.group(1))) {
                 otherSeconds += counter.cpuSeconds();
                 otherMemory +=

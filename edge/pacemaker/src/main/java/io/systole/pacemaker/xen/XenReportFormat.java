@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Formats and parses a host's [XenDomainReport]s as a private node attribute:
-/// `1798171200 vm1 vm1--incoming 7 PAUSED false 5f3a-in-7,…`.
+/// `1798171200 vm1 vm1--incoming 7 PAUSED false 5f3a-in-7,…`. An entry has the time, the resource, the domain's name, id and
+/// state, whether `xl` is sending the domain, and the report's marks.
 final class XenReportFormat {
     static final String ATTRIBUTE = "systole-xen";
 

@@ -56,7 +56,7 @@ public final class Xl {
         return script.run("xl", "load");
     }
 
-    /// Destroys a domain by its id, because a retried migration may have given its name to another domain.
+    /// Destroys a domain by its id, not by its name: a retried migration may have given the name to another domain.
     void destroy(XenDomain leftover) throws IOException {
         script.run("xl", "destroy " + leftover.id() + " " + leftover.name());
     }
