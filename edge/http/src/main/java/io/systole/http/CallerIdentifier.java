@@ -19,7 +19,7 @@ record CallerIdentifier(Authenticator signIn, Users users) {
 
     private static final String ROOT = "root";
 
-    /// Returns the user, or empty if nobody is signed in who may see the cluster.
+    /// Returns the user, or empty unless the caller is signed in and may see the cluster.
     Optional<User> of(Context context) {
         return switch (Connectors.kind(connection(context).getConnector())) {
             case LOOPBACK -> Optional.of(new User(System.getProperty("user.name"), true));
@@ -50,6 +50,7 @@ record CallerIdentifier(Authenticator signIn, Users users) {
                 .getConnectionMetaData();
     }
 
+    /// Looks up the present role of a user of this host. Root may always change the cluster.
     private Optional<User> ofThisHost(String name) {
         return name.equals(ROOT)
                 ? Optional.of(new User(name, true))

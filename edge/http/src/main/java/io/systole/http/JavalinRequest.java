@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// Adapts a Javalin request to [ApiRequest], and checks the type and length of its body.
 ///
-/// @param expected what its body must contain
+/// @param expected the kind of body that the route takes
 record JavalinRequest(Context context, Optional<User> caller, Content expected)
         implements ApiRequest {
 
@@ -51,7 +51,7 @@ record JavalinRequest(Context context, Optional<User> caller, Content expected)
         };
     }
 
-    /// Requires the content type, which pages of other sites can't send without a CORS preflight.
+    /// Reads the body, and requires this content type. Pages of other sites can't send that type without a CORS preflight.
     private String body(String type, int longest) {
         String given = header("Content-Type").orElse("").split(";", 2)[0];
         if (!given.strip().equalsIgnoreCase(type))

@@ -8,7 +8,7 @@ import java.security.KeyStore;
 public sealed interface Listener {
     /// A socket for the users of this host. It identifies the caller, so nobody signs in.
     ///
-    /// @param path of the socket; one that was left there is replaced. The file's permissions are the caller's to set
+    /// @param path of the socket. An old socket file is replaced. The code that starts the server must set the file's permissions
     record UnixSocket(Path path) implements Listener {}
 
     /// A TLS port for remote browsers and command lines, which sign in with user and password.

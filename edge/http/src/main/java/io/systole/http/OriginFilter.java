@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Refuses requests that a page of another site makes a browser send: cross-site request forgery and DNS rebinding.
+/// Refuses requests that another web site sends through the user's browser: cross-site request forgery and DNS rebinding.
 final class OriginFilter {
     private static final Set<String> HARMLESS = Set.of("GET", "HEAD");
 

@@ -121,7 +121,7 @@ record RequestGuard(CallerIdentifier callers) {
         send(context, refusal.problem());
     }
 
-    /// With an unread body, the connection would be closed before the response has arrived.
+    /// Discards the request's body. With an unread body, the connection would be closed before the client has the response.
     private static void skipBody(Context context) {
         try {
             context.bodyInputStream().skip(LONGEST_SKIPPED);

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 /// @param time    the cluster's clock
 /// @param policy  takes the policy that the CIB names, and returns the one that decides
 /// @param past    the past CIBs, for the history
-/// @param name    for a cluster whose configuration gives it none
-/// @param host    the host of the cluster that serves it, if one does
+/// @param name    the cluster's name, if the CIB has none
+/// @param host    the cluster host on which the server runs, if any
 public record ServedCluster(
         Cluster cluster,
         InstantSource time,

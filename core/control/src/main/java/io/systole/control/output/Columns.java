@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /// Formats rows of text as a table with aligned columns.
 public final class Columns {
-    /// A longer cell, such as an error message, shifts the rest of its own row only.
+    /// The maximum column width. A longer cell, such as an error message, shifts only the rest of its own row.
     private static final int WIDEST = 80;
 
     private static final int NARROWEST = 20;

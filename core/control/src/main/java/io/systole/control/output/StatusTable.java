@@ -45,7 +45,7 @@ public final class StatusTable {
         this.width = widest + 2;
     }
 
-    /// Returns the whole output: the protection, the tables and the notes.
+    /// Returns the whole output: the protection verdict, the tables and the notes.
     public static String of(
             ClusterStatus status, ClusterView view, AnsiColors ink, Display display) {
         var machines = status.vms().stream().map(it -> VmRow.of(it, status)).toList();
@@ -112,6 +112,7 @@ public final class StatusTable {
         return lines;
     }
 
+    /// Returns why hosts can't be emptied. Hosts that only VMs in doubt block are included if `withDoubts`.
     private List<String> obstacles(boolean withDoubts) {
         var lines = new ArrayList<String>();
         for (HostStatus host : hosts)
@@ -152,7 +153,7 @@ public final class StatusTable {
         return lines(vms);
     }
 
-    /// Returns the VM table for `room` lines. If not all VMs fit, those that are not simply running come first.
+    /// Returns the VM table for `room` lines. If not all VMs fit, VMs in the state `RUNNING` come last and are cut off.
     public List<String> vms(int room) {
         if (vms.size() < room) return vms();
         var shown =

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /// The data for one VM's line in a [StatusTable].
 ///
-/// @param target where it migrates to
+/// @param target the host to which the VM is migrating
 /// @param share  how much of the migration is done, in percent, if known
 /// @param lasted how long the migration has lasted, if known
 /// @param details of the migration, such as its timeout

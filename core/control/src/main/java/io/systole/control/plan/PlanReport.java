@@ -10,13 +10,13 @@ import java.util.Optional;
 /// The simulated outcome of a [WhatIf], with estimated times: the plan as the API reports it.
 ///
 /// @param takes     estimated seconds until all is done
-/// @param refusals  why the requests would be refused, as sentences; not those of drains
-/// @param cancelled the resources that a drain has not moved yet, and that stay because it is ended
+/// @param refusals  why the requests would be refused, as sentences. The obstacles of a drain are in `blockers` instead
+/// @param cancelled the resources that stay on their host, because an undrain ends the drain before they have left
 /// @param pinned    the resources that leave the host to which they are pinned
 /// @param notes     what else the operator should know, as sentences
 /// @param command   the command line that makes these requests, if there is one
 /// @param after     the cluster when all is done
-/// @param changes   for a rollback: what it changes in the configuration, line by line
+/// @param changes   for a rollback: the changes to the configuration, line by line
 public record PlanReport(
         Verdict verdict,
         String summary,
@@ -42,7 +42,7 @@ public record PlanReport(
     /// @param starts estimated seconds from the beginning
     /// @param takes  estimated seconds
     /// @param fails  a simulated failure: the VM stays where it is, unless an outage follows. A later step has the next attempt
-    /// @param reason sentences, each the reason of the one before
+    /// @param reason a chain of sentences, in which each explains the one before
     public record PlannedStep(
             String vm,
             Optional<NodeName> from,
@@ -53,7 +53,7 @@ public record PlanReport(
             boolean fails,
             List<String> reason) {}
 
-    /// @param seconds estimated; none if it stays down
+    /// @param seconds the estimated downtime; empty if the VM stays down
     public record PlannedOutage(
             String vm,
             NodeName from,
@@ -64,7 +64,7 @@ public record PlanReport(
 
     /// A resource that stays where it is although it should leave.
     ///
-    /// @param kind equal for reasons of the same kind; only to be compared
+    /// @param kind an opaque key, which is equal for reasons of the same kind
     public record Blocker(
             String vm, NodeName host, String reason, List<String> remedies, String kind) {}
 

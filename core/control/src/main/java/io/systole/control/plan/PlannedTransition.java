@@ -23,7 +23,7 @@ import java.util.Set;
 
 /// The moves and outages of one simulated transition of a [WhatIfPlanner]. Times count from the beginning of the whole plan.
 record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, Duration ends) {
-    /// @param resources those that are reported
+    /// @param resources the resources whose steps are reported
     /// @param failing   resources whose live migration fails, which ends the transition
     static PlannedTransition of(
             Schedule schedule,

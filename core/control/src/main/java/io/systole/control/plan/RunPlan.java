@@ -25,9 +25,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The plan of a maintenance run. Each host is planned from the simulated state that the hosts before it leave.
+/// The plan of a maintenance run. Each host's turn is a drain, and a refill that moves its resources back. A turn is planned from
+/// the simulated state after the previous turn.
 ///
-/// @param isForced the operator overrides the prechecks for its drains
+/// @param isForced the operator overrides the prechecks for the run's drains
 public record RunPlan(List<Turn> turns, boolean isForced) {
     public record Turn(NodeName host, ChangePlan drain, ChangePlan refill) {
         private Stream<String> interrupted() {
@@ -126,7 +127,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .toList();
     }
 
-    /// Returns the whole run in one report: each drain, and the return after it.
+    /// Returns the whole run in one report: each drain, and each refill that has outages.
     public PlanReport report(Snapshot cluster) {
         var parts = new ArrayList<>(reports());
         for (Turn turn : turns)
@@ -164,7 +165,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
 
     // ---- Consent.
 
-    /// Returns the resources that would be interrupted, except those for which the run in this CIB has consent.
+    /// Returns the resources that would be interrupted without the operator's consent, which is recorded in the CIB `run`.
     public List<String> interrupted(Element run) {
         return turns.stream()
                 .flatMap(turn ->
@@ -174,7 +175,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .toList();
     }
 
-    /// Returns the pins that would be overridden, except those for which the run in this CIB has consent.
+    /// Returns the pins that would be overridden without the operator's consent, which is recorded in the CIB `run`.
     public List<OverriddenPin> overriddenPins(Element run) {
         return turns.stream()
                 .flatMap(turn ->

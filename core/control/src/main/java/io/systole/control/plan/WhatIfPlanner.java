@@ -55,6 +55,8 @@ final class WhatIfPlanner {
     private final List<Request> accepted = new ArrayList<>();
     private final List<Blocker> refused = new ArrayList<>();
     private final List<String> objections = new ArrayList<>();
+
+    /// The primitives that are not cloned. The report has steps only for these.
     private final Set<String> single;
     private final List<PlannedStep> steps = new ArrayList<>();
     private final List<PlannedOutage> outages = new ArrayList<>();
@@ -101,7 +103,8 @@ final class WhatIfPlanner {
         boolean isChange = !CibValues.hasSameConfiguration(before.document(), cluster.document());
         Schedule schedule = cluster.schedule();
         var first = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
-        // TransitionForecast won't do: migrations fail, time passes and requests end on the way.
+        // TransitionForecast can't be used: between the transitions migrations fail, time passes
+        // and requests end.
         for (int round = 0; round < TransitionForecast.MAX_TRANSITIONS; round++) {
             Optional<Instant> retry = schedule.nextRetry().filter(_ -> isAnyToRetry());
             if (schedule.graph().hasWork()) {
@@ -156,7 +159,7 @@ final class WhatIfPlanner {
                 ClusterStatus.of(cluster, view, Map.of()));
     }
 
-    /// Plans each request on top of the earlier ones. The obstacles of a drain are among the blockers instead.
+    /// Returns why requests would be refused, planning each after the earlier ones. A drain's obstacles become blockers instead.
     private List<String> refusals() {
         var refusals = new ArrayList<>(refused.stream().map(Blocker::reason).toList());
         Snapshot cluster = before;
@@ -175,7 +178,7 @@ final class WhatIfPlanner {
         return new Snapshot(document, before.now().plus(now), before.choice(), before.reports());
     }
 
-    /// Ends the restarts, so that their resources may start again as soon as they are down.
+    /// Removes the temporary stop of each [Restart], so that the stopped resource may start again.
     private Element withoutStops(Element document) {
         Element changed = document;
         for (Request request : accepted)
@@ -263,7 +266,7 @@ final class WhatIfPlanner {
                 stay.kind());
     }
 
-    /// Returns the resources that have not left yet when a drain is ended, and so stay.
+    /// Returns the resources that stay on their host, because an undrain ends the drain before they have left.
     private List<String> cancelled() {
         return accepted.stream()
                 .flatMap(request ->

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /// The request of `systole add`, which creates the resources of VMs. The cluster probes each host before it starts anything, and
 /// so adopts a guest where it runs.
 ///
-/// @param resources those of `vms`, and those that an earlier command has added
+/// @param resources the ids of `vms`, and of the requested VMs that an earlier command has already added
 /// @param isStopped the guests that don't run stay stopped
 /// @param remarks   what happens to the files, as sentences
 public record AddVms(
@@ -37,8 +37,8 @@ public record AddVms(
         return in(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
     }
 
-    /// Also adds to the status the probes that will find the running guests, so that the plan shows what becomes of them. The
-    /// status is never written to the cluster.
+    /// Adds the resources, and a simulated probe result for each running guest, so that the plan shows what happens to that
+    /// guest. The CIB's status section is never written to the cluster.
     @Override
     public Element in(Snapshot cluster) {
         var writer = new VmResources(cluster);

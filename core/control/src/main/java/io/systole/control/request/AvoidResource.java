@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /// The request of `systole avoid`, which keeps a resource away from a host.
 ///
-/// @param until when this ends by itself
+/// @param until when the constraint expires
 public record AvoidResource(String resource, NodeName host, Optional<Instant> until)
         implements ResourceRequest {
     @Override

@@ -8,13 +8,13 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Chooses the target for a move that names none: the host with the least effect on other resources.
+/// Chooses the target of a move if the operator has named none: the host with the least effect on other resources.
 public final class BestHost {
     private BestHost() {}
 
     /// Plans the move to each host, and returns the best request.
     ///
-    /// @param move the request for a host
+    /// @param move creates the request that moves the resource to a given host
     /// @return empty if no other host is available
     public static Optional<Request> of(
             Snapshot cluster, ClusterView view, Function<NodeName, Request> move) {

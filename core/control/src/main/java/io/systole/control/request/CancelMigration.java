@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The request of `systole cancel`, which ends a running or queued migration. `systoled` on the source aborts a running one when
-/// it sees the change.
+/// The request of `systole cancel`, which ends a running or queued migration. `systoled` on the source host aborts a running
+/// migration when it sees the changed CIB.
 ///
-/// In a drain the VM is noted on its host, and then stays. Otherwise a request to migrate to the source replaces the earlier
-/// request.
+/// During a drain, the VM is recorded as cancelled on the drained host, and stays there. Otherwise the request to migrate is
+/// replaced by one whose target is the source host.
 ///
 /// @param origin where the VM was when the request was made
 public record CancelMigration(String resource, Optional<NodeName> origin)
@@ -112,7 +112,8 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                 .toList();
     }
 
-    /// A VM whose history on this host has been rewritten and has no newer result, so that a running migration may be hidden.
+    /// A VM that may be migrating although the CIB does not show it. The DC has rewritten the VM's history on this host, and no
+    /// operation has reported a result since.
     private record Hidden(String vm, NodeName host) {}
 
     private Stream<Hidden> hidden(Element document) {
@@ -142,6 +143,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         return pin(migration.get().source(), plan);
     }
 
+    /// Returns an obstacle if a pin keeps the cancellation from taking effect.
     private Optional<String> pin(NodeName source, ChangePlan plan) {
         boolean isCancelled =
                 NameLookup.parts(plan.changed(), resource).stream()

@@ -47,7 +47,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The effects of a [Request], computed before the cluster is changed. The command line and the API use it to show the plan, to
+/// The effects of a [Request], computed before the cluster is changed. The command line and the API use them to show the plan, to
 /// refuse the request, or to ask for consent.
 ///
 /// @param before  the cluster without the change
@@ -77,7 +77,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         request,
                         reason.map(it -> request.withReason(requested, it)).orElse(requested));
         if (!isForced) return plan;
-        // The problems that the prechecks have just found are about to become host facts.
+        // Also override what the prechecks have just found: the hosts will soon publish these
+        // problems as host facts, and the scheduler would then avoid the targets.
         List<MigrationProblem> defects =
                 Stream.concat(
                                 request.defects(plan).stream(),
@@ -113,8 +114,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 before, changed, schedule, new ImpactReport(remaining, stays, impact.doubts()));
     }
 
-    /// Returns the VMs that wait for a retry after a failed migration. The scheduler does not count them as held, but the drain
-    /// does not move them now.
+    /// Returns the VMs on the drained hosts that wait for a retry after a failed migration. They stay for now, although the
+    /// scheduler does not list them as held.
     private static Stream<HeldResource> awaitingRetry(
             Snapshot cluster, Request request, ImpactReport impact) {
         if (!(request instanceof Request.DrainHosts drain)) return Stream.empty();
@@ -144,6 +145,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                 && AbortPolicy.obstacle(it, before).isEmpty());
     }
 
+    /// Whether `systoled` has reported from the source host, and so can abort the migration.
     private static boolean isSupervised(RunningMigration migration, Snapshot cluster) {
         return cluster.reports().prechecks().boot(migration.source()).isPresent();
     }
@@ -287,8 +289,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return defects.isEmpty() ? refusal : refusal + "\n" + refusal(defects);
     }
 
-    /// Returns the refusal for precheck problems that the scheduler doesn't know: under the policy `pacemaker`, or from an
-    /// earlier version of `systoled`.
+    /// Returns the refusal for precheck problems that the plan does not avoid. The scheduler doesn't know a problem if the policy
+    /// is `pacemaker`, or if an earlier version of `systoled` has found it.
     public Optional<String> precheckRefusal() {
         return Optional.of(problems().stream().filter(MigrationProblem::blocks).toList())
                 .filter(it -> !it.isEmpty())
@@ -319,7 +321,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return notes;
     }
 
-    /// Returns the other problems of the unfit hosts, so that one repair is enough.
+    /// Returns the non-blocking problems of the same VMs and hosts as `defects`, so that the operator can repair all at once.
     private Stream<MigrationProblem> warningsBeside(List<MigrationProblem> defects) {
         return before.reports().prechecks().problems().stream()
                 .filter(it -> !it.blocks())
@@ -386,7 +388,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// Like [#text(Display)], but also lists the starts and the notes.
     public String text(Request request, Display display) {
-        // The only fix for a stop would be not to ask for it.
+        // A requested stop gets no fixes: the only fix would be to withdraw the request.
         var text =
                 new WrappedText(display)
                         .verbatim(
@@ -424,14 +426,14 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                         .strip()));
     }
 
-    /// Returns why a resource that is stopped first would not start on this host, or would not stay there.
+    /// For a relocation, returns why the resource would not start on this host after its stop, or would not stay there.
     Optional<String> whyNotStartedOn(String resource, NodeName host) {
         Snapshot down = RequestedStop.down(before.with(changed), resource);
         return whyNotThere(down, resource, host)
                 .or(() -> whyNotStaying(down.afterTransition(), resource, host));
     }
 
-    /// Returns why a moved resource would leave its new host as soon as the temporary rule is removed.
+    /// Returns why a moved resource would leave its new host as soon as the move's temporary location rule is removed.
     static Optional<String> whyNotStaying(Snapshot arrived, String resource, NodeName host) {
         return away(arrived.with(MigrationRule.end(arrived.document(), resource)), resource, host)
                 .map(answer ->

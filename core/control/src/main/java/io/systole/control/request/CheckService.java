@@ -44,7 +44,7 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
                 it -> it.obstacle(plan.after(), resource).or(() -> withoutScript(plan.before())));
     }
 
-    /// On a host without the script each monitor would fail.
+    /// Returns a refusal if a host may lack the script `check-guest`. Each monitor of the VM would fail on such a host.
     private static Optional<String> withoutScript(Snapshot cluster) {
         List<NodeName> silent = ServiceCheck.hostsWithoutReport(cluster);
         return silent.isEmpty()

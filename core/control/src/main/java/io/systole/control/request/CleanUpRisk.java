@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Detects whether `systole cleanup` would erase the operation histories of a VM in doubt ([UncertainVm]). That needs consent.
+/// Detects whether `systole cleanup` would erase the operation histories of a VM in doubt ([UncertainVm]). Such a cleanup needs
+/// the operator's consent.
 public final class CleanUpRisk {
     private CleanUpRisk() {}
 

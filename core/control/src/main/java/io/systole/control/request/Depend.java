@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The request of `systole depend`, which adds or removes an ordering between two resources. Any ordering between them counts,
-/// whichever tool has written it.
+/// The request of `systole depend`, which adds or removes an ordering between two resources. It also recognizes orderings that
+/// other tools have written.
 public record Depend(String resource, String on, Variant variant) implements DependencyRequest {
     public enum Variant {
         /// A mandatory, symmetrical ordering.
@@ -51,7 +51,8 @@ public record Depend(String resource, String on, Variant variant) implements Dep
                 list -> {
                     Element rest = TreeEdit.without(list, it -> own.contains(it.id()));
                     if (variant == Variant.NONE) return rest;
-                    // A plain ordering keeps its id, its actions and its `on-move`.
+                    // Reuse an existing ordering that names `on` directly, so that it keeps its id,
+                    // its actions and its `on-move`.
                     var orderings = new ArrayList<>(list.children());
                     orderings.removeIf(
                             it -> !own.contains(it.id()) || !it.attribute("first", "").equals(on));
@@ -82,6 +83,7 @@ public record Depend(String resource, String on, Variant variant) implements Dep
         return ordering.first().equals(on) && ordering.then().equals(resource);
     }
 
+    /// Whether the constraint also orders something other than the starts of these two resources.
     private boolean isShared(DependencyGraph graph, String id) {
         return graph.dependencies().orderings().stream()
                 .anyMatch(it ->
@@ -187,7 +189,7 @@ public record Depend(String resource, String on, Variant variant) implements Dep
                 .formatted(graph.isCloned(on) ? "an instance of " : "", on, resource, effect);
     }
 
-    /// Names the other constraints that cause what this request does not.
+    /// Returns a clause that names the constraints on the path, or nothing for `FULL`, whose own ordering explains the effect.
     private String through(List<Link> path) {
         return variant == Variant.FULL
                 ? ""

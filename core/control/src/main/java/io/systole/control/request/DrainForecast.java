@@ -56,7 +56,7 @@ public final class DrainForecast {
         return notes;
     }
 
-    /// Returns a note for each resource that ran on the hosts, and that the first transition does not bring back.
+    /// For an undrain, returns a note for each resource that the first transition does not bring back to its former host.
     static List<String> leftElsewhere(ChangePlan plan, List<NodeName> hosts) {
         Element document = plan.before().document();
         var notes = new ArrayList<String>();

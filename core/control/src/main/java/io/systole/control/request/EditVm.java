@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /// The request of `systole edit`, which adapts the resource of a VM to its new definition.
 ///
-/// @param storage the resources that provide its new disks
+/// @param storage the resources that provide the VM's new disks
 /// @param needsRestart false if the definition only adopts what the running guest already has
 /// @param remarks what happens to the files, as sentences
 public record EditVm(

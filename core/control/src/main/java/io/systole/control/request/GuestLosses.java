@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds the data that guests would lose by a plan, such as TPM state, from the hosts' findings. It gives a [ChangePlan] refusals
-/// and warnings.
+/// Builds the refusals and warnings of a [ChangePlan] that would make a guest lose data, such as its TPM state. They are based on
+/// the [VmFinding]s that the hosts report.
 record GuestLosses(ChangePlan plan) {
     private static final String OVERRIDE =
             "To do without that, stop, start, restart, relocate and drain take --force.";
@@ -56,7 +56,7 @@ record GuestLosses(ChangePlan plan) {
                 .formatted(finding.resource(), finding.describe());
     }
 
-    /// Returns the refusal of a plan that loses data. Consent to an interruption does not cover that.
+    /// Returns the refusal of a plan that loses data. Consent to an interruption does not cover a loss of data.
     Optional<String> ofData() {
         return ofState().or(this::ofOutdatedDisks);
     }

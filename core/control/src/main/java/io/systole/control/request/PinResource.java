@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /// The request of `systole pin`, which keeps a resource on a host whenever it can run there.
 ///
-/// @param until when this ends by itself
+/// @param until when the pin expires
 public record PinResource(String resource, NodeName host, Optional<Instant> until)
         implements ResourceRequest {
     @Override
@@ -33,7 +33,7 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
 
     @Override
     public Progress progress(ClusterView view) {
-        // A problem elsewhere is no reason to wait.
+        // If the resource already runs on its host, don't wait for a problem elsewhere.
         boolean isThere =
                 ActiveOnHost.hosts(view.document(), resource).equals(List.of(host))
                         && view.host(host) instanceof HostState.Active;

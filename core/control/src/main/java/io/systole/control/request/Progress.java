@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// The progress of a [Request]: under way, done, or in need of the operator.
 public sealed interface Progress {
-    /// @param note what delays it; may be empty
+    /// @param note what delays the request; may be empty
     record UnderWay(String note) implements Progress {}
 
     record Done(String sentence) implements Progress {}

@@ -11,8 +11,8 @@ import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The request of `systole relocate`, which stops a resource and starts it on another host. It is for those that can't migrate
-/// live.
+/// The request of `systole relocate`, which stops a resource and starts it on another host. It is meant for resources that can't
+/// migrate live.
 public record RelocateResource(String resource, NodeName target) implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {

@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The request for the first step of `systole remove`: it begins the VM's [ResourceRelease], or stops the VM without its
-/// dependants. The VM is stopped while it is still configured, because the stop of a removed resource has only the default
-/// timeout.
+/// The request for the first step of `systole remove`. It begins a [ResourceRelease], which leaves the guest running. With
+/// `isStopping` it stops the VM instead, but not the VM's dependants. The VM is stopped while it is still configured, because the
+/// stop of a removed resource has only the default timeout.
 public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
     @Override
     public List<String> resources() {
@@ -84,7 +84,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
                 : Optional.empty();
     }
 
-    /// Waits for running operations, whose results would bring the history back.
+    /// Waits for the VM's running operations. The removal erases the VM's history, and a late result would recreate it.
     @Override
     public Progress ready(ClusterView view) {
         return isStopping || view.isSettled(vm)

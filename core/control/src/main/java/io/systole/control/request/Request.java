@@ -53,7 +53,7 @@ public sealed interface Request
         return in(cluster.document(), cluster.now());
     }
 
-    /// Returns this request with the facts from the present CIB that it needs to judge its outcome.
+    /// Returns this request with the facts from the present CIB that [#progress] needs later, such as the VM's original host.
     default Request madeIn(Element document) {
         return this;
     }
@@ -103,7 +103,7 @@ public sealed interface Request
                 || this instanceof MigrateResource;
     }
 
-    /// Whether the hosts must inspect their guests first. Before a stop, that finds a disk snapshot of the last second.
+    /// Whether the hosts must inspect their guests first. Before a stop, this reveals a disk snapshot that was just taken.
     default boolean needsCurrentReports() {
         return needsPrechecks() || stopped().isPresent();
     }
@@ -113,7 +113,7 @@ public sealed interface Request
         return Optional.empty();
     }
 
-    /// Whether the request itself is consent to interrupt the [#stopped] resource. Its dependants still need consent.
+    /// Whether the request itself is consent to interrupt the [#stopped] resource. The resource's dependants still need consent.
     default boolean isConsent() {
         return false;
     }
@@ -163,7 +163,7 @@ public sealed interface Request
             return ForcedMigrations.ofDrain(plan.after(), plan.impact().stays(), hosts);
         }
 
-        /// A drain that is stuck may be forced later.
+        /// With `--force` a drain may be repeated, so that a stuck drain can still be forced.
         @Override
         public Optional<String> objection(Element document, boolean isForced) {
             return objection(document).filter(_ -> !isForced);
@@ -252,14 +252,14 @@ public sealed interface Request
 
     /// The request of `systole undrain`, which puts hosts back in service.
     ///
-    /// @param isAlone leaves the resources that ran there where they are now
+    /// @param isAlone `--stay`: the resources that the drain has moved away don't come back
     record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Request {
         @Override
         public Element in(Element document, Instant now) {
             return ended(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
         }
 
-        /// In a maintenance run this ends the turn of the host.
+        /// Returns the CIB with the drains ended. For the current host of a maintenance run, this also ends the host's turn.
         private Element ended(Snapshot cluster) {
             Element changed = cluster.document();
             for (NodeName host : hosts) {
@@ -422,7 +422,8 @@ public sealed interface Request
                             relocation.command());
         }
 
-        /// Until a migration has been cleaned up, the resource counts as active on its source, too.
+        /// Whether an earlier request is moving the resource away from `target`. Until that migration has been cleaned up, the
+        /// resource still counts as active on `target`.
         private boolean isLeaving(Element document) {
             return MigrationRule.isThere(document, resource, target)
                     && MigrationRule.target(document, resource)
@@ -459,13 +460,13 @@ public sealed interface Request
             if (comes)
                 return ChangePlan.whyNotStaying(
                         plan.before().with(plan.changed()).afterTransition(), resource, target);
-            // A pin keeps the request from being made.
+            // The changed CIB has no rule for the move, because the resource is pinned.
             if (!MigrationRule.isUnderWay(plan.changed(), resource))
                 return Optional.of(
                         WhyText.render(PlacementExplainer.whyNot(plan.before(), resource, target))
                                 .strip());
-            // The causes are those with the request in place; the remedies start from the cluster
-            // as it is.
+            // The causes come from the plan with the request. The fix is searched in the present
+            // cluster, without the request.
             var fix = Advisor.of(plan.before().schedule()).fixFor(resource, target);
             var whyNot =
                     plan.schedule()

@@ -12,8 +12,9 @@ import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.util.List;
 import java.util.Optional;
 
-/// Adapts the impact of a plan to a stop that an operator has requested. The scheduler sees only a setting in the configuration,
-/// advises to undo it, and does not know yet what starts again after a restart.
+/// Adapts the impact of a plan to a stop that an operator has requested. The scheduler sees the stop only as a setting in the
+/// configuration, and advises to undo that setting. For a restart, the scheduler also does not know yet which resources will
+/// start again.
 public final class RequestedStop {
     private final String resource;
     private final List<String> parts;

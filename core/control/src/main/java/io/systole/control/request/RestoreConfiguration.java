@@ -10,7 +10,7 @@ import java.util.Optional;
 /// The request of `systole config rollback`, which restores an earlier configuration.
 ///
 /// @param number of that configuration, as `systole config history` reports it
-/// @param seen   the CIB for which the operator has seen what would change
+/// @param seen   the CIB on which the operator's preview was based. The request is refused if the configuration has changed since
 public record RestoreConfiguration(String number, Element earlier, Element seen)
         implements Request {
     @Override

@@ -22,8 +22,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// The request of `systole separate`, which keeps resources on different hosts, or ends that. Each pair has a colocation with a
-/// negative score, in which the resource named later gives way. Any such colocation counts, whichever tool has written it.
+/// The request of `systole separate`, which keeps resources on different hosts, or removes that rule. Each pair gets a colocation
+/// with a negative score: after `separate db web`, web gives way to db. The request also recognizes such colocations that other
+/// tools have written.
 public record Separate(List<String> resources, Variant variant) implements DependencyRequest {
     /// Outweighs usual stickiness and preferences, but no pin.
     private static final Score PREFERENCE = new Score(-10_000);
@@ -113,7 +114,8 @@ public record Separate(List<String> resources, Variant variant) implements Depen
         return resources.contains(it.resource()) && resources.contains(it.with());
     }
 
-    /// A rule about racks or sites can be removed, but is not replaced by one about hosts.
+    /// Returns the existing separations between the resources. A separation by rack or site counts only for a removal, so that it
+    /// is never replaced by a separation by host.
     private List<Colocation> present(DependencyGraph graph) {
         return graph.dependencies().separations().stream()
                 .filter(it -> isAmong(it) && (variant == Variant.NONE || graph.isOfHosts(it)))
@@ -171,7 +173,8 @@ public record Separate(List<String> resources, Variant variant) implements Depen
         return Optional.empty();
     }
 
-    /// A mandatory rule that is broken from the beginning would stop a VM as soon as nothing holds it any more.
+    /// Also refuses `ALWAYS` if two resources would still share a host. Such a rule would stop one of them as soon as the
+    /// scheduler no longer holds it in place.
     @Override
     public Optional<String> refusal(ChangePlan plan) {
         Optional<String> obstacle = DependencyRequest.super.refusal(plan);

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// missing or different.
 ///
 /// @param resources the VMs whose copies differ
-/// @param storage   by VM, the resources that provide the copy of its state
+/// @param storage   for each VM, the resources that provide the storage for the copy of its TPM state and UEFI variables
 /// @param remarks   what happens to the files, as sentences
 public record SyncDefinitions(
         List<String> resources, Map<String, List<String>> storage, List<String> remarks)

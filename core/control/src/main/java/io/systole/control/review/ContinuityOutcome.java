@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /// The simulated outcome of a past interruption under the policy `continuity`.
 ///
-/// @param assumption on which the verdict rests, and which the inputs can't confirm
+/// @param assumption what the verdict assumes, because the scheduler's saved inputs can't confirm it
 public record ContinuityOutcome(Verdict verdict, Optional<Assumption> assumption) {
     static final ContinuityOutcome SAME = new ContinuityOutcome(Verdict.SAME, Optional.empty());
     static final ContinuityOutcome UNKNOWN =

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Replays a saved input under `continuity`, to find out whether an interruption was avoidable. The first plan often only probes
-/// or monitors, so the following ones are simulated too, with a good result for each operation.
+/// Replays a saved scheduler input under `continuity`, to find out whether an interruption was avoidable. The first transition
+/// often only probes or monitors, so the following transitions are simulated too. Each simulated operation succeeds.
 final class ContinuitySimulation {
 
     private record Result(Set<String> interrupted, Set<String> held) {}

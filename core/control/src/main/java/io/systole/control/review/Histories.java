@@ -47,7 +47,7 @@ final class Histories {
         return members.contains(host);
     }
 
-    /// Searches only cluster members, because the history of a lost host stays as it was.
+    /// Returns a host on which the resource has this presence. Only cluster members count: a lost host's history is not updated.
     Optional<NodeName> hostWhere(String resource, Presence presence) {
         return members.stream().filter(host -> of(resource, host) == presence).findFirst();
     }

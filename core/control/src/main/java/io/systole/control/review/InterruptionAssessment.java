@@ -6,7 +6,7 @@ import java.util.List;
 
 /// The cause of a past interruption, and whether `continuity` would have avoided it.
 ///
-/// @param input   the file that shows it
+/// @param input   the file name of the saved scheduler input that shows the cause
 /// @param because the scheduler's reasons, without secrets
 public record InterruptionAssessment(
         Kind kind,
@@ -25,7 +25,7 @@ public record InterruptionAssessment(
         FAILED,
         /// The resource went down with its host.
         LOST,
-        /// The stop was requested, for the resource or for one that it depends on.
+        /// The stop was requested, either for the resource itself or for one of its dependencies.
         REQUESTED,
         UNKNOWN
     }

@@ -5,9 +5,9 @@ import java.util.List;
 
 /// The root cause of a past interruption: the trigger, and the resource and host at which it happened.
 ///
-/// @param resource the interrupted one, or one that it depends on
+/// @param resource the interrupted resource, or one of its dependencies
 /// @param host     where the trigger happened
-/// @param rules    ids of the constraints by which it reached the interrupted resource
+/// @param rules    ids of the constraints through which the trigger affected the interrupted resource
 public record InterruptionOrigin(
         InterruptionTrigger trigger, String resource, NodeName host, List<String> rules) {
     public InterruptionOrigin {

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /// Finds the [InterruptionOrigin] of a planned outage among the scheduler's reasons for it.
 ///
-/// @param down the resources that earlier plans have interrupted. This plan no longer knows why.
+/// @param down the resources that earlier plans have interrupted. This plan's reasons don't include the original cause.
 record OriginSearch(
         SavedInput input,
         Explanation explanation,
@@ -57,7 +57,7 @@ record OriginSearch(
         return new InterruptionOrigin(trigger(cause, reasons, name, host), name, host, rules);
     }
 
-    /// Returns the resource's latest failure; if the cause lies elsewhere, that of a resource with which it has to run.
+    /// Returns the resource's latest failure. If the cause lies elsewhere, returns the failure of a resource that it needs.
     private Optional<Reason.Failure> failure(
             List<Reason> reasons, String resource, InterruptionCause cause) {
         var all =
@@ -123,6 +123,7 @@ record OriginSearch(
                         });
     }
 
+    /// Returns why the resource has to leave the host, if the reasons show a new definition, a request, a standby or a shutdown.
     private static Optional<InterruptionTrigger> departure(
             List<Reason> reasons, String resource, NodeName host) {
         if (reasons.contains(new Reason.DefinitionChanged(resource)))

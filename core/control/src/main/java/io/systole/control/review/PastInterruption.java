@@ -7,9 +7,9 @@ import java.util.Optional;
 
 /// A period in which a resource did not run, from the beginning of its stop to the end of its start. `systole review` lists them.
 ///
-/// @param host        on which it had run
-/// @param onlyPlanned the histories that would show whether the plan was carried out are erased, or come after the last input
-/// @param end         none if no input shows it running again
+/// @param host        the host on which the resource had run
+/// @param onlyPlanned a plan has the stop, but no history confirms it: the histories are erased, or the saved inputs end before
+/// @param end         empty if no saved input shows the resource running again
 public record PastInterruption(
         String resource,
         NodeName host,
@@ -24,7 +24,7 @@ public record PastInterruption(
     /// How the real length relates to the reported one.
     public enum Accuracy {
         EXACT,
-        /// The stop or the start is no longer recorded. A start on the same host overwrites the stop.
+        /// The stop or the start is no longer recorded. For example, a start on the same host overwrites the record of the stop.
         AT_MOST,
         /// The resource was down before the cluster noticed.
         AT_LEAST,

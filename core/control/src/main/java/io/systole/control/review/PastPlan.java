@@ -21,11 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Reconstructs the scheduler's decision for a saved input, to explain the interruptions that followed. It plans on demand,
-/// because most inputs are followed by none.
+/// Reconstructs the scheduler's decision for a saved input, to explain the interruptions that followed. The plan is computed on
+/// demand, because most inputs lead to no interruption.
 ///
-/// An input does not show which scheduler read it. If it names `continuity`, that policy explains what it can, and Pacemaker's
-/// rules the rest.
+/// An input does not show which scheduler read it. If the input names the policy `continuity`, an interruption is first looked up
+/// in that policy's plan, and then in the plan by Pacemaker's rules.
 final class PastPlan {
     /// The text that `crm_report` writes in place of a secret.
     private static final String MASK = "****";
@@ -44,7 +44,7 @@ final class PastPlan {
     }
 
     /// @param down       the resources that are interrupted already
-    /// @param unfinished the outages of other resources that were planned along with those
+    /// @param unfinished the outages that have not begun, but were in the same plans as the outages in `down`
     private PastPlan(
             SavedInput input,
             Histories histories,
@@ -56,8 +56,9 @@ final class PastPlan {
         this.down = down;
     }
 
-    /// Returns the plan of the next input. A plan may be aborted after its first stops, and a later one does the rest.
-    /// `continuity` would never have reached that later input, so the first one counts.
+    /// Returns the plan of the next input. A transition may be aborted after its first stops, so that a later plan makes the
+    /// remaining stops. These stops keep their assessment from the first plan, because `continuity` would never have reached the
+    /// later input.
     PastPlan followedBy(
             SavedInput next, Histories itsHistories, Map<String, InterruptionAssessment> downThen) {
         var begun = downThen.values().stream().map(InterruptionAssessment::input).toList();
@@ -120,8 +121,8 @@ final class PastPlan {
                 .map(ResourceImpact.Live::to);
     }
 
-    /// Whether a recorded start is no restart. A reload is recorded as a start, and a migration that was cut short may be
-    /// finished by a start where the VM runs already.
+    /// Whether a recorded start had no stop before it. There are two cases: a reload is recorded as a start, and a migration that
+    /// was cut short may be finished by a start on the host where the VM already runs.
     boolean startsWithoutStop(String resource) {
         if (histories
                 .reachedTarget(resource)
@@ -131,9 +132,9 @@ final class PastPlan {
                 .anyMatch(it -> it.is(Verb.RELOAD) && !it.disturbed());
     }
 
-    /// Returns the target of a migration that was cut short, if the plan overlooks that the resource runs there. Pacemaker's
-    /// rules can mistake the target's records of an earlier migration for the end of this one, and then start the resource a
-    /// second time.
+    /// Returns the target of a migration that was cut short, if the plan overlooks that the resource runs there. The target may
+    /// still have records of an earlier migration. Pacemaker's rules can mistake these records for the end of the present
+    /// migration, and then start the resource a second time.
     Optional<NodeName> overlookedTarget(String resource, NodeName source) {
         return histories
                 .staleTarget(resource, source)
@@ -228,6 +229,7 @@ final class PastPlan {
         return made().schedule().explanation();
     }
 
+    /// Returns the decision by Pacemaker's rules.
     private Decision made() {
         if (made == null) {
             boolean isMasked =

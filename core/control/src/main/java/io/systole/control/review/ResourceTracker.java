@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Follows one resource through a series of saved inputs, and finds its interruptions. The operation histories show what
-/// happened; the plan of the previous input gives the reason, and fills their gaps.
+/// happened. The plan of the previous input gives the reason, and fills gaps in the histories.
 final class ResourceTracker {
     /// The change from one input to the next.
     ///
-    /// @param news the operations that show for the first time, by resource
+    /// @param news the operations that first appear in this input, by resource
     record Step(
             PastPlan plan,
             SavedInput input,
@@ -35,10 +35,10 @@ final class ResourceTracker {
 
     private record Up(NodeName host) implements State {}
 
-    /// The resource runs on a host whose history says that it is stopped.
+    /// The resource runs on a host whose history wrongly shows the resource as stopped.
     private record Overlooked(NodeName host) implements State {}
 
-    /// @param isPresumed only its host is unreachable, and may return with the resource running
+    /// @param isPresumed the only evidence is that the host is unreachable. The host may return with the resource still running
     private record Down(PastInterruption interruption, boolean isPresumed) implements State {}
 
     private final String resource;
@@ -167,7 +167,8 @@ final class ResourceTracker {
                         .filter(it -> it.host().equals(host) && it.hasSucceeded())
                         .findFirst()
                         .map(PastOperation::began);
-        // Under continuity the probe after a failed migration has found a guest that had died.
+        // If continuity planned no stop and a probe is the last result, the guest had died: the
+        // probe after a failed migration found it gone. No plan caused this interruption.
         var planned =
                 step.plan()
                         .assessment(resource)
@@ -176,7 +177,8 @@ final class ResourceTracker {
                                         || !step.plan().sparesUnderOwnPolicy(resource));
         if (planned.isEmpty()) return new Down(withoutPlan(step, host, stop), false);
 
-        // A probe has answered what the simulation only assumes.
+        // A real probe has found the resource stopped. That overrides the replay under continuity,
+        // which only assumes that the resource survived.
         InterruptionAssessment assessment =
                 isOnlyProbed(step, host) ? planned.get().unavoidable() : planned.get();
         if (stop.isEmpty() || step.isAfterGap() || wasDownBefore(assessment))
@@ -244,7 +246,7 @@ final class ResourceTracker {
                         && assessment.origin().trigger() == InterruptionTrigger.FOUND_STOPPED);
     }
 
-    /// Whether a resource that had to wait for this one's start has started.
+    /// Whether a dependant has started that had to wait for this resource's start. That proves the planned restart.
     private boolean isProvenByDependant(Step step) {
         return !step.isAfterGap()
                 && step.news().keySet().stream()

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Builds a [Review] from saved inputs, which are added one by one, the oldest first. It keeps only the latest of them in memory.
+/// Builds a [Review] from saved inputs, which are added one by one, the oldest first. Only the latest input is kept in memory.
 public final class ReviewBuilder {
     private final NewOperationFinder operations = new NewOperationFinder();
     private final Map<String, ResourceTracker> trackers = new TreeMap<>(NaturalOrder.INSTANCE);
@@ -33,13 +33,13 @@ public final class ReviewBuilder {
         follow(first, false);
     }
 
-    /// @param isAfterGap whether inputs are known to be missing before it
+    /// @param isAfterGap whether inputs are known to be missing before this input
     public void add(SavedInput input, boolean isAfterGap) {
         decisions++;
         follow(input, isAfterGap);
     }
 
-    /// @param later a CIB from after the last input, which shows what became of its plan
+    /// @param later a CIB from after the last input, which shows whether the last plan was carried out
     public Review end(Optional<SavedInput> later) {
         later.ifPresent(it -> follow(it, false));
         var all = new ArrayList<>(ended);

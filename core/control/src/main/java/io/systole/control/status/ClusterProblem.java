@@ -62,7 +62,7 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
                                 .stream());
     }
 
-    /// Ignores fence devices: one that is banned from the only active host is stopped, and still works.
+    /// Ignores fence devices. A device that is banned from the only active host is stopped, but can still fence.
     private static Stream<ClusterProblem> notRunning(ClusterStatus status) {
         return status.resources().stream()
                 .filter(it -> it.kind() != PlacedResource.Kind.FENCE_DEVICE)

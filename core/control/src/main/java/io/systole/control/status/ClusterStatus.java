@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /// @param strays  VMs that a hypervisor runs outside the cluster's control
 /// @param unhealthy the running VMs whose checks have not passed
 /// @param failures the tasks of Systole itself that are failing
-/// @param findings why a VM may not come back as it was, the worst first
+/// @param findings risks that a VM may not start again in its present state, the worst first
 public record ClusterStatus(
         String index,
         Instant at,
@@ -60,7 +60,8 @@ public record ClusterStatus(
         return of(snapshot, view, migrations, Optional.empty());
     }
 
-    /// @param earlier a status from the same view. If settled, its protection is reused, which saves simulating each host's loss
+    /// @param earlier a status from the same view. If the cluster is settled, the earlier [Protection] is reused, which saves
+    ///     simulating each host's loss
     public static ClusterStatus of(
             Snapshot snapshot,
             ClusterView view,

@@ -38,7 +38,7 @@ final class DelayedRecovery {
                                 remedy(running.getFirst(), cluster)));
     }
 
-    /// Work that has begun is part of the same transition, and so is not delayed.
+    /// Urgent work that has already begun runs in the same transition as the migration, and so does not wait for it.
     private static boolean isDelayed(UrgentWork work, Snapshot cluster) {
         return switch (work) {
             case UrgentWork.Fencing(var host) -> cluster.fencing(new NodeName(host)).isEmpty();

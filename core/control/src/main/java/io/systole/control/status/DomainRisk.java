@@ -79,7 +79,8 @@ public final class DomainRisk {
                                 .formatted(NameList.and(hosts)));
     }
 
-    /// Whether the reason of the status's protection is only a leftover domain, a stray guest, a VM finding or a failed check.
+    /// Whether the only reason that the status's [Protection] gives is a leftover domain, a stray guest, a VM finding or a failed
+    /// check.
     public static boolean isOnlyRisk(ClusterStatus status) {
         return Stream.of(
                         status.troubles().stream().map(DomainRisk::reason),

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 
 /// The assessment of whether the other hosts can fence a host, for `status`, `doctor` and `fence status`.
 ///
-/// @param devices those that can reach it
+/// @param devices the fence devices that can reach the host
 /// @param last    the last attempt that the cluster remembers
-/// @param proof   the last one that worked
-/// @param trouble why it can't be fenced
+/// @param proof   the last fencing that worked
+/// @param trouble why the host can't be fenced
 /// @param unknown which query of the fencer has failed, as a sentence. Then the other components may be incomplete
 public record HostFencing(
         NodeName host,
@@ -44,7 +44,7 @@ public record HostFencing(
         }
     }
 
-    /// Assesses all hosts. It queries the devices without a host list for the hosts they reach, which takes a while.
+    /// Assesses all hosts. If a device has no host list, the fencer is queried for the hosts it reaches, which takes a while.
     public static List<HostFencing> of(Fencer fencer, Snapshot snapshot) {
         Element document = snapshot.document();
         var bans = FenceDevices.bans(snapshot);
@@ -127,7 +127,8 @@ public record HostFencing(
                         .or(() -> unknownDevices));
     }
 
-    /// One level whose devices all work is enough. Without a topology each device is a level.
+    /// Returns a problem unless all devices of some level of the fencing topology work. Without a topology each device is a
+    /// level.
     private static Optional<FencingTrouble> deviceProblem(
             Snapshot snapshot,
             NodeName host,
@@ -159,7 +160,7 @@ public record HostFencing(
         return Optional.of(problems.getFirst());
     }
 
-    /// Explains why no device reaches the host, and names the one that was probably meant for it.
+    /// Explains why no device reaches the host, and names a disabled device that is configured for the host.
     private static FencingTrouble withoutDevice(Snapshot snapshot, NodeName host) {
         Element document = snapshot.document();
         for (String device : FenceDevices.configuredFor(document, host))

@@ -18,7 +18,7 @@ sealed interface HostLoss {
 
     record StayDown(NodeName host, List<String> resources) implements HostLoss {}
 
-    /// These resources run elsewhere, and would be stopped to make room for the lost ones, which all run again.
+    /// All resources of the lost host would be recovered, but `resources` would be stopped on other hosts to make room.
     record GiveWay(NodeName host, List<String> resources) implements HostLoss {}
 
     record NoPrimary(NodeName host, List<String> resources) implements HostLoss {}

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /// Predicts the outcome of losing each host that is online: first by quorum, fencing and memory, then by a [LossSimulation].
 final class HostLosses {
-    /// The limit of hosts times resources up to which each host's loss is simulated. Beyond it, only the fullest hosts are.
+    /// The budget for simulations, as hosts times resources. In a larger cluster, only the fullest hosts' losses are simulated.
     private static final int MAX_SIMULATED = 2000;
 
     /// The same limit for an unsettled cluster, whose state changes all the time.
@@ -34,7 +34,7 @@ final class HostLosses {
     private final Votes votes;
     private final List<String> promoted;
 
-    /// @param resources those that must survive
+    /// @param resources the resources that must survive the loss of a host
     HostLosses(
             ClusterView view,
             List<HostFencing> fencing,
@@ -111,6 +111,7 @@ final class HostLosses {
                 .toList();
     }
 
+    /// Returns the outcome if it is known without a simulation: no other host, no quorum, no fencing or too little memory.
     private Optional<HostLoss> evident(NodeName host) {
         if (online.size() == 1 && !on(host).isEmpty())
             return Optional.of(new HostLoss.StayDown(host, on(host)));
@@ -141,7 +142,8 @@ final class HostLosses {
                 LossSimulation.of(
                         host, snapshot.scheduleWithout(host), snapshot.observe(), promoted, reach);
         var lost = new HashSet<>(simulation.down());
-        // A start is tried on a host that lacks a disk or a bridge if there is no other, and fails.
+        // If no other host is left, the scheduler starts a VM on a host that lacks its disk or
+        // bridge. That start would fail.
         for (var outage : simulation.outages())
             if (outage.to()
                     .filter(snapshot.observe().unfitTargets(outage.resource())::containsKey)

@@ -15,10 +15,10 @@ import java.util.OptionalLong;
 
 /// The state of a host, as `systole status` and the API report it.
 ///
-/// @param mayShutDown nothing runs there, and the quorum is known to hold without it
+/// @param mayShutDown nothing runs on the host, and the quorum is known to hold without the host
 /// @param quorumNote  why an empty host must stay on, or a warning for the time that it is off
 /// @param memory for resources, in MB, if the configuration shows it
-/// @param drain  if it is drained, or its resources are still on their way back
+/// @param drain  present if the host is drained, or its resources are still on their way back
 public record HostStatus(
         NodeName name,
         State state,
@@ -44,7 +44,7 @@ public record HostStatus(
     }
 
     /// @param ran       the resources that ran there when the drain began
-    /// @param remaining those that are still there, or still elsewhere after the drain
+    /// @param remaining the resources that have yet to leave; after an undrain, those that have yet to come back
     /// @param nextTry   when the scheduler retries by itself
     public record DrainStatus(
             Optional<Instant> since,
@@ -56,9 +56,9 @@ public record HostStatus(
 
     /// A resource that does not leave a drained host.
     ///
-    /// @param reason   without a subject
+    /// @param reason   why the resource stays, as a clause
     /// @param remedies what would allow it to leave, as sentences
-    /// @param kind equal for reasons of the same kind; only to be compared
+    /// @param kind an opaque key, which is equal for reasons of the same kind
     /// @param retry the command that tries its live migration again, after a cancel or a failure
     public record Blocker(
             String resource,

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 
-/// A host whose VMs would not fit on the others after its loss, in a cluster whose scheduler does not count memory. Sizes are in
-/// MB.
+/// A host whose VMs would not fit on the other hosts if it were lost. This is only reported if the scheduler does not count
+/// memory. Sizes are in MB.
 public record MemoryShortage(NodeName host, long wanted, long free) {
 
     /// Whether the scheduler itself keeps hosts from being overfilled.

@@ -8,7 +8,7 @@ import io.systole.model.Policy;
 import java.util.List;
 import java.util.Optional;
 
-/// Detects a host that runs Pacemaker's own scheduler in a cluster with the policy `continuity`, such as a newly added one.
+/// Detects a host that runs Pacemaker's own scheduler although the policy is `continuity`, for example a newly added host.
 public final class MixedSchedulers {
     private MixedSchedulers() {}
 

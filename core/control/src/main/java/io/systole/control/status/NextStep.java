@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The command that `doctor`, `audit` or `status` suggests. It can't be made from free text: it is a [Fix] that `RemedyFilter`
-/// has accepted, or one of the known commands that leave the configuration alone.
+/// The command that `doctor`, `audit` or `status` suggests. It can't be made from free text. It is either a [Fix], which
+/// `RemedyFilter` has accepted after a simulation, or a known command that leaves the configuration alone.
 public final class NextStep {
     public static final NextStep NONE = new NextStep(() -> new Content(List.of()));
 
     private static final String REJECTED =
             "no command is suggested, because the usual one would break a constraint, fence a host or keep one from being emptied";
 
-    /// Commands that only report, or that change a program on one host. A simulation would show nothing of them.
+    /// Commands that only report, or that change a program on one host. They have no effect that could be simulated.
     public enum Known {
         HISTORY("systole history {0}"),
         WHY_NOT("systole why-not {0} {1}"),
@@ -122,7 +122,7 @@ public final class NextStep {
         return Optional.of(Commands.portable(steps())).filter(it -> !it.isEmpty());
     }
 
-    /// Returns a clause about what the command interrupts, or why there is none.
+    /// Returns a clause about what the command interrupts, or why no command is suggested.
     public Optional<String> caution() {
         return content().caution();
     }

@@ -26,7 +26,7 @@ record PastOperations(OperationHistories histories) {
         return hosts.stream().allMatch(host -> isStopping(resource, host));
     }
 
-    /// Returns the hosts on which the resource is not being stopped, or all if there is none.
+    /// Returns the hosts on which the resource is not being stopped, or all hosts if it is being stopped everywhere.
     List<NodeName> withoutStopping(String resource, List<NodeName> hosts) {
         if (isStopping(resource, hosts)) return hosts;
         return hosts.stream().filter(host -> !isStopping(resource, host)).toList();

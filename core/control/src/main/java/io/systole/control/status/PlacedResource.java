@@ -12,17 +12,17 @@ import java.util.OptionalLong;
 
 /// The state and location of a resource, as `systole status` and the API report them.
 ///
-/// @param host   where it is, if that is one host
-/// @param hosts  where it is; copies of a clone are on several
+/// @param host   the resource's host, if it has a single one
+/// @param hosts  all hosts of the resource; a clone has several
 /// @param home   the host that it left for a drain, and to which it goes back
 /// @param memory in MB, if the configuration shows it
 /// @param since  since when it is on its host, as far as the cluster remembers
 /// @param group  the group or clone that it is part of
 /// @param wishes its pins: the host to which it is pinned, and those that it avoids
-/// @param note   a detail of its state, without a subject
-/// @param changedSinceStart it kept running when its parameters were changed, and has not been started since
+/// @param note   a detail of its state, as a clause
+/// @param changedSinceStart the resource kept running when its parameters were changed, and has not been started since
 /// @param twiceOn the hosts on which it runs at once, although only one copy may
-/// @param waitsFor a resource that it needs in order to start, and that is stopped on request
+/// @param waitsFor another resource that is stopped on request, and so keeps this resource from starting
 /// @param managed whether the cluster may act on it
 /// @param check its service check
 public record PlacedResource(

@@ -290,7 +290,8 @@ final class ProtectionAssessor {
                         host.state() == HostStatus.State.OFF
                                 && (host.drain().isEmpty()
                                         || snapshot.fencing(host.name()).isPresent()));
-        // A drain is expected to use up the reserves, so that is not reported.
+        // During a drain the cluster is expected to lack reserves, so of the predicted losses only
+        // a host that can't be fenced is reported.
         boolean isMaintained = missing.isEmpty() && !drained.isEmpty();
         Optional<Protection> risk =
                 losses.stream()

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Detects hosts whose `systoled` has exited or hangs. It can't report that itself, but its load report becomes outdated.
+/// Detects hosts whose `systoled` has exited or hangs. Such a daemon can't report its failure, but its load report gets outdated.
 final class SilentDaemons {
     private SilentDaemons() {}
 
-    /// Returns the reported failures, and one for each host that is silent without a known cause.
+    /// Returns the reported task failures, and adds a failure for each host whose load report is outdated without a known cause.
     static List<TaskFailure> withReportedFailures(Snapshot cluster) {
         var failures = new ArrayList<>(cluster.reports().failures());
         for (HostReport<LoadReport> report : cluster.hostReports(LoadReport.TYPE)) {

@@ -9,8 +9,8 @@ import io.systole.simulator.remedy.AdvisedImpact;
 import java.util.List;
 import java.util.Optional;
 
-/// The explanations that accompany a plan, because the user has asked for them or they are worth showing anyway. [WhyText]
-/// formats those for `why` and `why-not`.
+/// The explanations that accompany a plan: the answers that the user has asked for, and others that are worth showing. [WhyText]
+/// formats the answers to `why` and `why-not`.
 ///
 /// @param whys    answers to "why?"
 /// @param whyNots answers to "why not there?"

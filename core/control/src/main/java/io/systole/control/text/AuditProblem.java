@@ -13,8 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// A group of audit findings with one cause, such as those for the drain and the failure of the same host. `audit` and `doctor`
-/// report it as one problem.
+/// A group of audit findings with one cause, such as the findings for the drain and for the failure of the same host. `audit` and
+/// `doctor` report the group as one problem.
 ///
 /// @param findings the worst first
 public record AuditProblem(List<AuditFinding> findings) {
@@ -24,7 +24,8 @@ public record AuditProblem(List<AuditFinding> findings) {
         for (AuditFinding it : findings) {
             Optional<Fix> fix = it.remedy().map(AuditFinding.Tried::fix);
             Object cause = fix.<Object>map(Fix::action).orElse(List.of(it.root(), it.resources()));
-            // A new policy is the fix of many causes.
+            // Findings with the same fix are grouped. But a switch to continuity fixes many
+            // unrelated causes, so those findings are also split by their root.
             boolean isOwn =
                     fix.filter(known ->
                                     known.remedies().getFirst().change()

@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 
 /// Formats the dependencies between resources for `systole depend`, as an indented tree in which each ordering appears once.
 ///
-/// Resources without dependants share a line. So do all that depend on a clone: otherwise storage would be the root of
-/// everything.
+/// Resources without dependants share a line. The dependants of a clone also share a line, and begin trees of their own:
+/// otherwise cloned storage would be the root of everything.
 public final class DependencyTree {
-    /// A longer chain continues as a tree of its own.
+    /// The maximum depth. A longer chain of dependencies continues as a tree of its own.
     private static final int DEEPEST = 12;
 
     private final DependencyGraph graph;

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 ///
 /// @param width          in columns; commands and tables may be wider
 /// @param tool           whose commands are shown
-/// @param prefersSystole whether Systole's own command is shown instead, where it has one
+/// @param prefersSystole whether Systole's own command is shown instead, if there is an equivalent one
 /// @param verbose        shows all fixes, with their simulated results and the commands of all tools
 /// @param zone           of the times shown; without one they stay in ISO 8601, as for programs
 public record Display(
@@ -23,7 +23,7 @@ public record Display(
     public static final int DEFAULT_WIDTH = 100;
     public static final int MIN_WIDTH = 60;
 
-    /// The settings for an unknown reader. The commands that they show work on every cluster.
+    /// The settings for an unknown reader, which suggest commands that work on every cluster.
     public static final Display PORTABLE =
             new Display(DEFAULT_WIDTH, Tool.PACEMAKER, true, false, Optional.empty());
 

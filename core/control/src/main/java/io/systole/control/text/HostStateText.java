@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /// Describes a [HostState] in sentences, with the reasons why a host can't be emptied and the next step.
 public final class HostStateText {
-    /// Just after Pacemaker's start a host's CIB has no status, whatever runs in the cluster.
+    /// The message for the time just after Pacemaker's start, when the host's CIB has no status even if resources run elsewhere.
     public static final String NOT_JOINED =
             "this host has not joined the cluster yet, so it does not know what runs where";
 
@@ -165,7 +165,7 @@ public final class HostStateText {
         return text.toString();
     }
 
-    /// Returns each reason once, with the resources that have it.
+    /// Returns each reason for staying once, with the resources to which it applies.
     private static List<String> reasons(HostState.Blocked blocked) {
         var alike = new LinkedHashMap<String, List<String>>();
         for (HostState.Remaining it : blocked.causes())

@@ -63,7 +63,7 @@ public final class ImpactText {
         for (UncertainVm doubt : impact.doubts())
             text.paragraph("  ", "%s is in doubt: %s".formatted(doubt.resource(), doubt.because()))
                     .labelled("    next step: ", doubt.remedy());
-        // Instances of clones stay only for the VMs that need them.
+        // List clone instances last: they stay only for the VMs that need them.
         for (HeldResource stay :
                 impact.stays().stream()
                         .sorted(

@@ -39,7 +39,7 @@ public final class MaintenanceText {
                 .map(_ -> "waiting for its reboot" + lasting(waited(cluster, host)));
     }
 
-    /// Returns the time since the reboot began, or empty if an earlier version has begun it.
+    /// Returns the time since the reboot began, or empty if an earlier version of Systole began it without noting the time.
     public static Optional<Duration> waited(Snapshot cluster, NodeName host) {
         return MaintenanceRun.rebootBegan(cluster.document(), host)
                 .map(it -> Duration.between(it, cluster.now()));

@@ -50,8 +50,8 @@ public final class WhyText {
         return String.join("\n", paragraphs);
     }
 
-    /// Scores would mislead for clone instances, which are placed one after another, and for resources that are left where they
-    /// are.
+    /// Whether the scores explain the placement. They don't for clone instances, which are placed one after another, nor for
+    /// resources that the scheduler leaves in place.
     private static boolean isChosenByScores(Why why) {
         return why.resource().equals(why.outcome().name())
                 && why.causes().stream()
@@ -106,8 +106,8 @@ public final class WhyText {
         String weights = rating.weights().stream().map(ScorePart::describe).collect(joining(", "));
         if (!weights.isEmpty()) text.append(" (").append(weights).append(')');
 
-        // A ban that is listed among the weights needs no sentence, and makes any comparison
-        // pointless.
+        // Omit comparisons with other nodes if this node is banned. Omit the ban itself if the
+        // weights already list it.
         var obstacles =
                 rating.obstacles().stream()
                         .filter(it ->

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /// Collects paragraphs, and wraps them to a [Display]. Commands are never wrapped, so that they can be copied.
 public final class WrappedText {
-    /// A word. A command in backticks or after a colon counts as one, and so does a date with its time.
+    /// Matches a word, which is never split. A command in backticks or after a colon is one word, and so is a date with its time.
     private static final Pattern WORD =
             Pattern.compile(
                     "(?<=: )systole (?:(?!\\. | \\(|; )[^\n])*+\\.?|(?:`[^`]*`|(?<=\\d{4}-\\d\\d-\\d\\d) (?=\\d\\d:)|\\S)+");

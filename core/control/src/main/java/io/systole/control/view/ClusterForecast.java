@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Predicts the remaining work of an unsettled cluster and its outcome, for a [ClusterView]. It is computed on first use, because
-/// it takes several plans.
+/// Predicts the remaining work of an unsettled cluster and its outcome, for a [ClusterView]. The forecast is computed on first
+/// use, because it needs several scheduler runs.
 public final class ClusterForecast {
 
     /// A forecast in which nothing counts as settled.

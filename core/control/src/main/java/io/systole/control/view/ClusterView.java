@@ -33,9 +33,9 @@ import java.util.function.Function;
 ///
 /// @param isSettled no operation is pending, no service is awaited, and the scheduler has nothing to do
 /// @param nextTry   when the scheduler will retry something by itself
-/// @param outdated  when time alone may change the answers
+/// @param outdated  when this view may become outdated even without a change of the CIB
 /// @param stays     resources that should leave their node, but are held there
-/// @param skippedMoves   moves that are not made for a mere preference
+/// @param skippedMoves   moves that are skipped, because they would interrupt a service for a mere preference
 /// @param outlook   the remaining work of an unsettled cluster
 public record ClusterView(
         Snapshot snapshot,
@@ -103,7 +103,8 @@ public record ClusterView(
                 snapshot, false, Optional.empty(), Optional.empty(), List.of(), List.of(), outlook);
     }
 
-    /// Returns the view of a simulated cluster, which keeps the histories of migrations.
+    /// Returns the view of a simulated state. Unlike [#of(Snapshot)], it does not wait for migration histories to be deleted,
+    /// because a simulation keeps them.
     public static ClusterView atRest(Snapshot snapshot) {
         Schedule schedule = snapshot.schedule();
         return new ClusterView(
@@ -150,15 +151,15 @@ public record ClusterView(
 
     /// Whether the CIB can be changed without harm to running operations.
     ///
-    /// Each change ends the transition. Queued migrations would then wait for the longest running one, and Pacemaker's
-    /// rules restart a VM whose migration is half done if they choose another host for it.
+    /// Each change ends the transition. Queued migrations would then wait until the slowest running migration ends. Under
+    /// Pacemaker's rules, the next plan may also choose another host for a half-migrated VM, and restart that VM.
     public boolean allowsChange() {
         return isSettled
                 || (snapshot.policy() == Policy.CONTINUITY
                         && outlook.work().filter(it -> !it.hasQueuedMigration()).isPresent());
     }
 
-    /// Returns whether the quorum holds without this host, and without those that were possibly cleared for shutdown before it.
+    /// Returns whether the quorum holds without this host, and without the other hosts that may be shut down first.
     public ShutdownSafety shutdown(NodeName host) {
         Element document = document();
         List<NodeName> hosts = snapshot.clusterNodes();
@@ -173,7 +174,8 @@ public record ClusterView(
         return ShutdownSafety.of(host, others, snapshot.votes(), snapshot.quorumLoss());
     }
 
-    /// A host that was drained earlier keeps its permission to shut down. If the order is unknown, each must allow for the other.
+    /// Whether `other` may be off before `host` shuts down. A host that was drained earlier keeps its permission to shut down. If
+    /// the order of two drains is unknown, each host assumes that the other goes first.
     private boolean mayGoBefore(NodeName other, NodeName host) {
         Element document = document();
         if (!CibValues.isOnline(document, other) || CibValues.isShuttingDown(document, other))
@@ -231,7 +233,7 @@ public record ClusterView(
                                 .toList());
     }
 
-    /// The drain of a host is not over while a VM that has left it can't be found on its target.
+    /// Whether a VM in doubt blocks the host's drain. That includes a VM that has left, but can't be found on its target.
     private boolean isInDoubtOn(NodeName host, PrimitiveState state) {
         MigrationState migration = state.migration();
         if (!migration.isInDoubt() && state.doubt().isEmpty()) return false;
@@ -253,7 +255,7 @@ public record ClusterView(
                 .toList();
     }
 
-    /// A VM in doubt may run on the host, whatever the host has reported.
+    /// A VM in doubt may run on the host, whatever the host's history says, so it counts as remaining.
     private static HostState.Remaining inDoubt(PrimitiveState state) {
         String because =
                 state.doubt().map(UncertainVm::because).orElseGet(state.migration()::describe);
@@ -266,7 +268,8 @@ public record ClusterView(
                 state.doubt());
     }
 
-    /// A failed, unmanaged resource counts as running until its host leaves: only then would its dependants be stopped.
+    /// A failed, unmanaged resource counts as running until its host leaves the cluster. Only then would the resource's
+    /// dependants be stopped.
     private HostState.Remaining unrecovered(String resource) {
         String because = "it has failed there, and the cluster may not recover it";
         return new HostState.Remaining(

@@ -29,7 +29,8 @@ public final class FenceDevices {
         return devices(document).stream().map(Element::id).toList();
     }
 
-    /// Returns the usable devices for the host. One without a host list is queried by the cluster, and counts for all hosts.
+    /// Returns the usable devices for the host. A device without a host list counts for all hosts, because the cluster queries
+    /// such a device at run time.
     public static List<String> reaching(Element document, NodeName host) {
         return devices(document).stream()
                 .filter(device -> isConfiguredFor(device, host))
@@ -58,7 +59,8 @@ public final class FenceDevices {
                 .toList();
     }
 
-    /// Returns a test of whether a device is banned from a host, which then does not use it. Standby does not matter.
+    /// Returns a test of whether a device is banned from a host. A host does not use a device that is banned from it. Standby
+    /// does not matter.
     public static BiPredicate<String, NodeName> bans(Snapshot cluster) {
         var bans = Scheduler.fenceDeviceBans(cluster.cib(), cluster.now());
         return (device, host) -> bans.getOrDefault(device, List.of()).contains(host);
@@ -95,7 +97,8 @@ public final class FenceDevices {
                         .isPresent();
     }
 
-    /// Whether the watchdog fences each host without a device. A `fence_watchdog` device confines it to its own hosts.
+    /// Whether the watchdog fences each host without a device. If a `fence_watchdog` device exists, the watchdog fences only the
+    /// hosts of that device.
     public static boolean hasImplicitWatchdog(Element document) {
         return hasWatchdog(document)
                 && devices(document).stream().noneMatch(FenceDevices::isWatchdog);
@@ -114,7 +117,7 @@ public final class FenceDevices {
                 .orElse(DEFAULT_TIMEOUT);
     }
 
-    /// The option's new name counts only if the cluster's Pacemaker knows it.
+    /// Reads an option that Pacemaker has renamed. The new name counts only if the cluster's Pacemaker version knows it.
     private static Optional<String> option(Element document, String name, String oldName) {
         return CibValues.option(document, nameInUse(document, name))
                 .or(() -> CibValues.option(document, oldName));

@@ -30,8 +30,8 @@ public sealed interface HostState {
             List<String> exhausted,
             List<String> clones)
             implements HostState {
-        /// Returns the remaining resources without clone instances, which stay for the VMs that need them, unless only those
-        /// remain.
+        /// Returns the remaining resources that cause the block. Clone instances stay only for the VMs that need them, so they
+        /// are left out unless nothing else remains.
         public List<Remaining> causes() {
             var single = remaining.stream().filter(it -> !clones.contains(it.resource())).toList();
             return single.isEmpty() ? remaining : single;
@@ -68,7 +68,7 @@ public sealed interface HostState {
 
     /// A resource that keeps a drained host from being empty.
     ///
-    /// @param because why it does not leave, without a subject
+    /// @param because why the resource does not leave, as a clause
     /// @param remedy  what would allow it to leave; may be empty
     record Remaining(
             String resource,
@@ -87,7 +87,7 @@ public sealed interface HostState {
         }
     }
 
-    /// The host is drained and runs nothing. Pacemaker must be stopped before it is powered off, or the other hosts fence it.
+    /// The host is drained and runs nothing. If it is powered off while Pacemaker still runs, the other hosts fence it.
     record Empty() implements HostState {}
 
     /// The host has left the cluster in an orderly way, or was fenced.

@@ -54,7 +54,7 @@ public record OperatorReasonText(Element document, List<PastFencing> fencings) {
         return lines(causes).stream().map(Cause.Line::sentence).toList();
     }
 
-    /// Returns the causes as sentences, without notes and without those that are only waits.
+    /// Returns the causes as sentences, without mere notes and without causes that only make the resource wait.
     public List<String> mainCauses(Why why) {
         return sentences(
                 why.causes().stream()

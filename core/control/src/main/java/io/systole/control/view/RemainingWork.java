@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The resources and hosts that an unsettled cluster is still busy with: those of the pending operations, and those of
-/// all steps until the cluster is at rest. The transitions are simulated, so what only waits for another resource is
-/// busy, too.
+/// The resources and hosts that an unsettled cluster is still busy with. They are taken from the pending operations, and from the
+/// steps of all transitions until the cluster is at rest. These transitions are simulated, so a resource that only waits for
+/// another resource counts as busy, too.
 final class RemainingWork {
 
     private final OperationHistories histories;
@@ -32,7 +32,8 @@ final class RemainingWork {
     private boolean hasQueuedMigration;
     private final Schedule last;
 
-    /// Returns empty if nothing counts as settled: while something is started, promoted or fenced, or the end is not in sight.
+    /// Returns empty if nothing counts as settled: while something is started, promoted or fenced, or if the simulation does not
+    /// come to rest.
     static Optional<RemainingWork> of(Snapshot cluster) {
         return Optional.of(new RemainingWork(cluster)).filter(it -> !it.concernsAll);
     }
@@ -46,8 +47,8 @@ final class RemainingWork {
             if (concernsAll) break;
         }
         last = concernsAll ? forecast.first() : forecast.last();
-        // If the simulation finds no work, histories are being cleaned up. Operations that are
-        // still pending were not simulated.
+        // Nothing counts as settled if the simulation finds no work: the real cluster is then
+        // deleting histories. The same holds if operations stay pending in the simulation.
         concernsAll =
                 concernsAll
                         || last.graph().hasWork()
@@ -81,15 +82,15 @@ final class RemainingWork {
                         && !migrating.contains(InstanceName.base(resource));
     }
 
-    /// A start may fail, and then the host that the resource has left may be needed again.
+    /// A start or promotion makes all hosts busy: it may fail, and then the resource's former host may be needed again.
     private void add(String resource, TaskName task, String host) {
         resources.add(InstanceName.base(resource));
         hosts.add(host);
         concernsAll |= task.equals(Task.START) || task.equals(Task.PROMOTE);
     }
 
-    /// The simulation omits the deletion of histories after a failed migration, and the probes that follow. They may concern
-    /// the ends of all migrations that the resource has on record.
+    /// Marks the source and target of each recorded migration as busy, if the resource is busy or the migration has failed. After
+    /// a failed migration the cluster may delete histories and probe again on these hosts, which the simulation omits.
     private void addEndsOfMigrations() {
         for (RecordedMigration migration : histories.migrations()) {
             String resource = InstanceName.base(migration.resource());

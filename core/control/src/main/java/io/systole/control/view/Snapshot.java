@@ -118,7 +118,7 @@ public final class Snapshot {
     public Optional<PastFencing> fencing(NodeName host) {
         if (CibValues.isOnline(document, host)) return Optional.empty();
         boolean isDown = CibValues.hasLeft(document, host);
-        // Fencing erases the histories of a host. One that has them has been back since.
+        // Fencing erases a host's histories. So a host with histories has rejoined since then.
         if (isDown
                 && CibValues.nodeState(document, host)
                         .flatMap(state -> state.child("lrm"))
@@ -130,7 +130,7 @@ public final class Snapshot {
                 .filter(it -> it.worked() == isDown);
     }
 
-    /// Returns the simulated state after all due transitions, of which one may enable the next.
+    /// Returns the simulated state after all transitions that are due, including those that follow from earlier ones.
     public Snapshot atRest() {
         return at(new TransitionForecast(schedule()).last());
     }

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Restores an earlier configuration, for `systole config rollback`. Requests under way don't count as configuration: present
-/// drains and maintenance runs continue, and past ones don't begin again. The same holds for failed service checks.
+/// drains and maintenance runs continue, and past ones don't begin again. The notes about failed service checks also stay as they
+/// are now.
 public final class EarlierConfiguration {
     private static final List<String> UNDER_WAY =
             List.of("standby", "systole-drain", "systole-reason", "systole-run");

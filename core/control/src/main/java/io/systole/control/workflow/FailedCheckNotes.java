@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Reads and writes the meta-attributes that mark VMs whose service check has failed. The script `check-guest` writes most of
-/// them; this class adds the failures that only an operation history shows.
+/// these notes; this class adds the failures that only an operation history shows.
 public final class FailedCheckNotes {
 
     private FailedCheckNotes() {}
@@ -47,7 +47,7 @@ public final class FailedCheckNotes {
         return changed;
     }
 
-    /// Whether a note may be missing or outdated. It does not run the scheduler.
+    /// Whether a note may be missing or outdated. This test does not run the scheduler.
     public static boolean exist(Element document) {
         var histories = OperationHistories.of(document);
         return !noted(document).isEmpty()

@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Records `--force` in a node attribute, which lists the VMs that may leave that host for one that has reported a defect. The
-/// attribute is removed when their requests end.
+/// Records `--force` in a node attribute of the source host. The attribute lists the VMs that may migrate even to a target that
+/// has reported a defect, such as a missing disk. It is removed when the requests to move these VMs have ended.
 public final class ForcedMigrations {
     private ForcedMigrations() {}
 
-    /// Returns the defects that keep these VMs from the targets, or from any host in service if none is named.
+    /// Returns the defects that keep these VMs off the targets. If `targets` is empty, all hosts that are not drained count.
     public static List<MigrationProblem> obstacles(
             Snapshot cluster, Collection<String> vms, List<NodeName> targets) {
         var problems = new ArrayList<MigrationProblem>();

@@ -14,15 +14,16 @@ import java.util.stream.Collectors;
 public final class LiveReturn {
     private LiveReturn() {}
 
-    /// Returns the changed CIB without those of its new temporary rules that would interrupt something.
+    /// Returns `changed` without the harmful moves. Each move back is a new [TemporaryRule], which is removed if the move would
+    /// interrupt something.
     public static Element only(Snapshot before, Element changed) {
         var called = new ArrayList<>(TemporaryRule.resources(changed));
         called.removeIf(resource ->
                 TemporaryRule.target(before.document(), resource)
                         .equals(TemporaryRule.target(changed, resource)));
         if (called.isEmpty()) return changed;
-        // The plan alone is not enough: a move may become possible only later, when a clone has set
-        // an attribute there.
+        // First exclude all resources that can't migrate. The plan may not show their move yet: it
+        // may become possible only when a clone has set an attribute on the target.
         Set<String> cold =
                 before.observe().primitives().stream()
                         .filter(it -> !it.migratable() && !it.nodes().isEmpty())

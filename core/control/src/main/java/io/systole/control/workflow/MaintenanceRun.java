@@ -24,17 +24,17 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// The state machine of a maintenance run, in which one host after the other is drained, worked on and refilled. A node attribute
-/// ([RunHostState]) records each host's progress, so that any process can continue the run. Methods that change the run return
-/// the changed CIB.
+/// The state machine of a maintenance run, in which one host after the other is drained, worked on and refilled with its
+/// resources. A node attribute ([RunHostState]) records each host's progress, so that any process can continue the run. Methods
+/// that change the run return the changed CIB.
 public final class MaintenanceRun {
-    /// The key for the present boot id of a host that is to reboot.
+    /// The key for the boot id that the host had before the awaited reboot.
     private static final String BOOT = "boot";
 
     /// The key for the start of the reboot, in seconds since the epoch.
     private static final String SINCE = "since";
 
-    /// The key for the interruptions because of which the run has paused before this host.
+    /// The key for the resources that this host's drain would interrupt without consent. The run has paused because of them.
     private static final String UNACCEPTED = "unaccepted";
 
     /// The progress of the run with one host.
@@ -99,7 +99,7 @@ public final class MaintenanceRun {
                 : document;
     }
 
-    /// Whether the command that drives the run has exited, and the run can't end without one.
+    /// Whether the `systole` command that drives the run has exited, although the run still needs it.
     public static boolean isInterrupted(Snapshot cluster) {
         Element document = cluster.document();
         if (cluster.reports().runCommand() != RunCommandState.GONE
@@ -115,7 +115,8 @@ public final class MaintenanceRun {
         return of(document).get(host) == State.WORKING && formerBoot(document, host).isEmpty();
     }
 
-    /// Makes the run wait for a reboot. The host is refilled automatically once it is back with another boot id than this one.
+    /// Makes the run wait for a reboot. The host is refilled automatically once it is back with a boot id other than
+    /// `presentBoot`.
     public static Element awaitingBoot(
             Element document, NodeName host, String presentBoot, Instant now) {
         if (of(document).get(host) != State.WORKING) return document;
@@ -142,7 +143,7 @@ public final class MaintenanceRun {
         return RunHostState.of(document, host).flatMap(it -> it.list(UNACCEPTED)).orElse(List.of());
     }
 
-    /// Whether the host is in the cluster with another boot id than this one.
+    /// Whether the host is in the cluster with a boot id other than `formerBoot`.
     public static boolean hasRebooted(Snapshot cluster, NodeName host, String formerBoot) {
         return CibValues.hasJoined(cluster.document(), host)
                 && cluster.reports()
@@ -275,8 +276,8 @@ public final class MaintenanceRun {
         return with(Drain.end(document, host, now), host, State.RETURNING);
     }
 
-    /// Ends the turn of a host that the operator puts back in service. Without the reboot that the run asks for, it is skipped.
-    /// After a drain that is ended early, no other host is drained until the run is resumed.
+    /// Ends the turn of a host that the operator puts back in service. The host counts as skipped if it lacks the reboot that the
+    /// run asks for. If the host was still being drained, it is skipped and the run pauses.
     public static Element undrained(Snapshot cluster, NodeName host) {
         Element document = cluster.document();
         if (of(document).get(host) == State.DRAINING)

@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class PendingChanges {
     private PendingChanges() {}
 
-    /// Whether any operator request is unfinished. Call it before [#due]: it does not run the scheduler.
+    /// Whether any operator request is unfinished. Use this as a cheap test before [#due]; it does not run the scheduler.
     public static boolean hasUnfinishedRequests(Element document) {
         return !TemporaryRule.resources(document).isEmpty()
                 || !Restart.resources(document).isEmpty()
@@ -49,7 +49,8 @@ public final class PendingChanges {
         Element document = view.document();
         for (String resource : TemporaryRule.resources(document)) {
             NodeName target = TemporaryRule.target(document, resource).orElseThrow();
-            // Remove it before the backoff ends. The failure has ended the transition anyway.
+            // Remove the rule at once, before the backoff ends and the migration is retried. The
+            // change does no harm: the failure has already ended the transition.
             if (hasFailed(view, resource, target))
                 return Optional.of(TemporaryRule.removed(document, resource));
             boolean isThere =
@@ -72,7 +73,7 @@ public final class PendingChanges {
         return !ForcedMigrations.obstacles(view.snapshot(), parts, List.of(target)).isEmpty();
     }
 
-    /// A `migrate` has one attempt. The return after a drain has `migration-attempts`.
+    /// Whether the move has finally failed. `systole migrate` gets one attempt; a return after a drain gets `migration-attempts`.
     private static boolean hasFailed(ClusterView view, String resource, NodeName target) {
         Instant since = TemporaryRule.since(view.document(), resource).orElse(Instant.MAX);
         boolean isRetried = Drain.isReturning(view.document(), target);

@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Restarts a resource by two changes of the CIB: one stops it, and one lets it start when it is down.
+/// Restarts a resource by two changes of the CIB: the first stops the resource, and the second lets it start once it is down.
 ///
-/// The resource gets `target-role=Stopped` under a rule that expires. [PendingChanges] removes it when the resource is down. If
-/// no process does that, Pacemaker starts the resource when the rule expires.
+/// The resource gets `target-role=Stopped` under a rule that expires. [PendingChanges] removes this setting when the resource is
+/// down. If no process does that, Pacemaker starts the resource when the rule expires.
 public final class Restart {
     static final String PREFIX = "systole-restart-";
 
@@ -84,7 +84,7 @@ public final class Restart {
                 .toList();
     }
 
-    /// Returns the CIB that ends the restart of a resource that is down or can't be stopped, if there is one.
+    /// If a restarting resource is down or can't be stopped, returns the CIB without its temporary stop.
     public static Optional<Element> due(ClusterView view) {
         Element document = view.document();
         // Before this host has joined, every resource seems stopped.

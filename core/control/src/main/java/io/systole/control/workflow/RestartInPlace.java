@@ -15,21 +15,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Makes the resources that a [Restart] stops start again where they ran, because a stopped resource has no stickiness.
+/// Keeps resources on their hosts during a [Restart]. A stopped resource has no stickiness, and so could start anywhere.
 ///
-/// Each of them gets a location rule that expires. [PendingChanges] removes the rules when all have started, there or elsewhere.
+/// Each resource that the restart stops gets a location rule that expires. [PendingChanges] removes the rules when all these
+/// resources have started, on any host.
 public final class RestartInPlace {
     private static final String INFIX = "-keeps-";
 
     /// Above the usual preferences, and below a move or a pin.
     private static final String SCORE = "50000";
 
-    /// Outlasts the restart's rule: if no process removes that one, the starts begin only when it expires.
+    /// Longer than [Restart#LIFETIME]: if no process ends the restart, the resources start only after that time.
     private static final Duration LIFETIME = Restart.LIFETIME.multipliedBy(3);
 
     private RestartInPlace() {}
 
-    /// @param stopping the cluster in which the restart has begun. Instances of clones get no rule
+    /// @param stopping the cluster in which the restart has begun. Clone instances get no rule
     public static Element begin(Snapshot stopping, String resource) {
         List<String> parts = ResourceSettings.primitives(stopping.document(), resource);
         Set<String> single = stopping.cib().resources().unclonedPrimitives();
@@ -53,7 +54,8 @@ public final class RestartInPlace {
         return changed;
     }
 
-    /// Whether the rules of this restart are still needed, or can be removed now. False while their removal waits for other work.
+    /// Whether a command should still wait for the location rules of this restart. Returns false once the rules are gone, and
+    /// also if the restart is over and only other work delays their removal.
     public static boolean isUnderWay(ClusterView view, String resource) {
         return !rules(view.document(), resource::equals).isEmpty()
                 && (view.allowsChange() || !isOver(view, resource));

@@ -15,21 +15,22 @@ import java.util.stream.Stream;
 /// over.
 ///
 /// @param reboots    a host is done only after a new boot
-/// @param hasWork    `--work` was given. The command itself is not kept
-/// @param hasCommand a command drives the run, and holds the lease of `RunCommandState`
+/// @param hasWork    `--work` was given. Its shell command is not stored
+/// @param hasCommand a `systole` command drives the run, and renews a lease to show that it is alive (`RunCommandState`)
 public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
-    /// Its value is the boot id from before the reboot.
+    /// The key for a required reboot. Its value is the boot id from before the reboot.
     private static final String REBOOT = "reboot";
 
     private static final String WORK = "work";
     private static final String COMMAND = "command";
 
-    /// Missing in a run of the API or of an earlier version, which accepts all interruptions.
+    /// The key for the accepted interruptions. A run without this key accepts all; the API or an earlier version may begin such a
+    /// run.
     private static final String ACCEPTED = "accepted";
 
     private static final String FORCED = "forced";
 
-    /// The keys for the unhealthy VMs that have paused the run, and for those with which it was resumed.
+    /// The keys for the unhealthy VMs that have paused the run, and for those that the operator has tolerated by resuming.
     private static final String UNHEALTHY = "unhealthy";
 
     private static final String TOLERATED = "tolerated";

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The configuration of a VM's service check (`systole check`), which tests whether the service in the guest is up. The resource
-/// agents run the script `check-guest`, which reads it from the VM's meta-attributes.
+/// agents run the script `check-guest`, which reads this configuration from the VM's meta-attributes.
 ///
 /// @param timeout for how long the service is awaited after a start
 public record ServiceCheck(String spec, Duration timeout) {
@@ -35,7 +35,8 @@ public record ServiceCheck(String spec, Duration timeout) {
     private static final String TIMEOUT = "service-check-timeout";
     private static final String PARAMETER = "monitor_scripts";
 
-    /// Holds the digest of the VM's parameters, if adding the script was their only change since its start.
+    /// The meta-attribute with the digest of the VM's parameters. It is set if the added script is the only change since the VM
+    /// started.
     private static final String DIGEST = "service-check-digest";
 
     /// The margin of the start timeout beyond the wait for the service: for the hypervisor, and the script's reserve.
@@ -82,7 +83,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                 .map(it -> new ServiceCheck(it, timeout));
     }
 
-    /// Returns the CIB in which the VM has this check. A failure of a different check is discarded.
+    /// Returns the CIB in which the VM has this check. If it replaces a different check, that check's noted failure is discarded.
     public Element in(Snapshot cluster, String vm) {
         Element changed = cluster.document();
         if (of(changed, vm).filter(it -> it.spec.equals(spec)).isEmpty())
@@ -129,7 +130,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                 .isPresent();
     }
 
-    /// The script can recognize a start only if that operation is configured.
+    /// Adds a start operation, or raises its timeout. The script can recognize a start only if that operation is configured.
     private static Element withStart(
             Element document, String vm, Duration present, Duration needed) {
         String timeout = Math.max(present.toSeconds(), needed.toSeconds()) + "s";

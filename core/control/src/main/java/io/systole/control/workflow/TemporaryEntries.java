@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Compares configurations without the temporary rules and attributes that Systole writes to carry out requests. In the history
-/// they would bury the changes that people have made.
+/// Compares configurations without the temporary rules and attributes that Systole writes to carry out requests. In the
+/// configuration history, these entries would bury the changes that people have made.
 public final class TemporaryEntries {
     private TemporaryEntries() {}
 
-    /// Returns the other differences. The reason for a request is reported when it is added, but not when it is removed.
+    /// Returns the differences apart from such entries. The reason for a request is reported when it is added, but not when it is
+    /// removed.
     public static List<String> otherChanges(Element before, Element after, Disclosure disclosure) {
         if (CibValues.hasSameConfiguration(before, after)) return List.of();
         Set<String> reasons =

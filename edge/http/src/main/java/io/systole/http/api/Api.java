@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 public final class Api {
     private Api() {}
 
-    /// @param host     the one that answers, if it is one of the cluster
+    /// @param host     the cluster host on which the server runs, if any
     /// @param operated gives the cluster for one request of a user
     public static List<Route> routes(
             Cluster cluster,

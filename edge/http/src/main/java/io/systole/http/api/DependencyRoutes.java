@@ -20,7 +20,7 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
     /// @param startOnly `vm` keeps running when `on` fails or stops
     public record NewDependency(String vm, String on, boolean startOnly, boolean acceptOutages) {}
 
-    /// @param always even if one of them then has no host
+    /// @param always separates the VMs even if one of them then has no host
     public record NewSeparation(List<String> vms, boolean always, boolean acceptOutages) {}
 
     List<Route> routes() {

@@ -14,8 +14,8 @@ import java.util.Optional;
 
 /// The API routes that begin a drain, report its progress and end it.
 record DrainRoutes(ClusterFeed feed, RequestSubmitter changes) {
-    /// @param acceptOutages else a drain that would interrupt something or override a pin is refused
-    /// @param partly        else a drain that can't empty its hosts is refused
+    /// @param acceptOutages if false, a drain that would interrupt something or override a pin is refused
+    /// @param partly        if false, a drain that can't empty its hosts is refused
     public record NewDrain(
             List<String> hosts, Optional<String> reason, boolean acceptOutages, boolean partly) {}
 

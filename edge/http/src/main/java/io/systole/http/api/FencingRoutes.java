@@ -36,11 +36,11 @@ record FencingRoutes(Cluster cluster, ClusterFeed feed) {
 
     public record NewFencing(String host, Manner action) {}
 
-    /// @param hosts that it can reach
+    /// @param hosts the hosts that the device can reach
     public record Device(String id, List<NodeName> hosts) {}
 
     /// @param history the latest first
-    /// @param historyUnknown why the history can't be read; then it is empty
+    /// @param historyUnknown why the history can't be read; `history` is then empty
     public record Fencings(
             boolean enabled,
             List<Device> devices,

@@ -32,9 +32,10 @@ record MaintenanceRoutes(
     private static final String ACCEPT = "acceptOutages";
     private static final RunOptions NO_OPTIONS = new RunOptions(false, false, false);
 
-    /// @param asPlanned the run pauses before an interruption that its plan does not have now
+    /// @param asPlanned accepts only the interruptions of the present plan. The run pauses before any other
     public record NewRun(List<String> hosts, boolean asPlanned) {}
 
+    /// The `systole` command that drives a run holds a lease, to show that it is alive.
     public record Lease(boolean held) {}
 
     public record Command(RunCommandState state) {}
@@ -46,7 +47,7 @@ record MaintenanceRoutes(
         DONE
     }
 
-    /// @param rebootBegan while the run waits for its reboot
+    /// @param rebootBegan present while the run waits for the host's reboot
     public record HostOfRun(
             NodeName name,
             State state,
@@ -54,7 +55,7 @@ record MaintenanceRoutes(
             Optional<Instant> rebootBegan) {}
 
     /// @param reboots     a host is done only after a new boot
-    /// @param interrupted the command that drives the run has exited, and the run can't end without one
+    /// @param interrupted the `systole` command that drives the run has exited, although the run still needs it
     /// @param next        what to do about a run that may not continue by itself, as sentences
     /// @param resume      the command that continues the run
     public record Run(

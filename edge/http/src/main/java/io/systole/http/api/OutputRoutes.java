@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.Function;
 
-/// The API route that returns the output of `status`, `why` and `why-not`. The running daemon computes it sooner than a new JVM.
+/// The API route that returns the output of `status`, `why` and `why-not`. The running daemon answers faster than a new JVM.
 final class OutputRoutes {
     private static final String TYPE = "text/plain; charset=utf-8";
 

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the expensive work of API requests, such as simulations, on a few threads, so that it can't hold up everything else.
-/// Equal queries about the same CIB are computed once.
+/// Runs the expensive work of API requests, such as simulations, on a few threads, so that this work can't hold up everything
+/// else. Equal queries about the same CIB are computed once.
 public final class QueryExecutor implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int LONGEST_QUEUE = 64;

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /// The API routes that simulate and explain: what-if plans, prechecks, host reports, `doctor`, `why` and `why-not`.
 ///
-/// @param restore makes the request for the number of a past configuration
+/// @param restore creates the rollback request for the number of a past configuration
 record QueryRoutes(
         Cluster cluster,
         ClusterFeed feed,

@@ -6,7 +6,7 @@ import java.util.Optional;
 public final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /// The problem type of a request that is refused only because of outages, which the caller may accept.
+    /// The problem type of a request that is refused only because of outages. The caller may repeat it with consent.
     static final String WOULD_INTERRUPT = "urn:systole:would-interrupt";
 
     private static final String BLANK = "about:blank";

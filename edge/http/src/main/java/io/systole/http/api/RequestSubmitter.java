@@ -50,7 +50,7 @@ final class RequestSubmitter {
         }
     }
 
-    /// An API caller can't be prompted, so it gives its consent beforehand.
+    /// An API caller can't be prompted, so the HTTP request itself says whether outages are accepted.
     private record Caller(QueryExecutor questions, Outages outages, boolean isForced)
             implements RequestSubmission.Requester {
         @Override
@@ -73,7 +73,7 @@ final class RequestSubmitter {
         }
     }
 
-    /// Logs the user, the command and the reason, for which the CIB does not always have a place.
+    /// Logs the user, the command and the reason. The CIB can't always store them.
     static void log(ApiRequest call, String command) {
         // Line breaks in a reason could forge log entries.
         String reason =
@@ -122,7 +122,8 @@ final class RequestSubmitter {
         return executor.work(() -> RunPlan.ofRest(now));
     }
 
-    /// Whether nothing is left to change.
+    /// Whether the CIB already has the requested change. Throws a [Refusal] if the cluster is not ready, or if the change exists
+    /// but is blocked.
     private boolean isMade(Request request, Snapshot now, boolean isForced) {
         if (request.ready(feed.latest().view()) instanceof Progress.UnderWay(var obstacle))
             throw refusal(obstacle);

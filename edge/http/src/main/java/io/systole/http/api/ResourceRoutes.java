@@ -42,11 +42,11 @@ record ResourceRoutes(
         RELOCATE
     }
 
-    /// @param to            none for the host where it disturbs others least
-    /// @param acceptOutages of other resources, while this one migrates live
+    /// @param to            the target; if missing, the host where the VM disturbs other resources least
+    /// @param acceptOutages accepts outages of other resources while this VM migrates live
     public record NewMove(String vm, Optional<String> to, Manner how, boolean acceptOutages) {}
 
-    /// @param until when it ends by itself
+    /// @param until when the pin expires
     public record NewPin(PlacementPin.Kind kind, String host, Optional<Instant> until) {}
 
     List<Route> routes() {

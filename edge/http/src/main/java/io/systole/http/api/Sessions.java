@@ -30,7 +30,7 @@ final class Sessions {
     /// Ordered by last use, the most recent at the end.
     private final SequencedMap<String, Session> sessions = new LinkedHashMap<>();
 
-    /// @param longest after which the password must be checked again
+    /// @param longest the session's maximum lifetime, after which the password must be checked again
     /// @return a new token
     String open(User user, Duration longest) {
         byte[] bytes = new byte[TOKEN_BYTES];

@@ -5,12 +5,12 @@ import java.util.Optional;
 
 /// An authenticated user of the API, who may at least see the cluster.
 ///
-/// @param mayChange else only see it
+/// @param mayChange whether the user may also change the cluster
 public record User(String name, boolean mayChange) {
     /// The user name of the daemons of other hosts.
     public static final String DAEMON = "@systoled";
 
-    /// @throws Refusal if the user may not
+    /// @throws Refusal if the user may not change the cluster
     public void checkMayChange() {
         whyNotChange()
                 .ifPresent(reason -> {

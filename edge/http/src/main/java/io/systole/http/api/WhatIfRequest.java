@@ -30,13 +30,13 @@ import java.util.function.Function;
 /// The body of `POST /v1/plan`: the changes and failures to simulate.
 ///
 /// @param stay           leaves the resources where they are when a drain ends
-/// @param migrate        resources, and the host to which each migrates; an empty one for the best
+/// @param migrate        maps each resource to its target host. An empty host name stands for the best host
 /// @param relocate       like `migrate`, but by stop and start
 /// @param lose           hosts that are lost
 /// @param failMigrations resources whose first live migration fails
 /// @param rollback       the number of a past configuration
-/// @param maintain       the hosts of a maintenance run. It is planned alone
-/// @param resume         plans the rest of the present maintenance run, also alone
+/// @param maintain       the hosts of a maintenance run. If given, the other changes and failures are ignored
+/// @param resume         plans the rest of the present maintenance run, and ignores all other components
 public record WhatIfRequest(
         List<String> drain,
         List<String> undrain,
@@ -68,7 +68,7 @@ public record WhatIfRequest(
     /// @param spec none to remove the check
     public record CheckChange(String vm, Optional<String> spec) {}
 
-    /// @param restore makes the request for the number of a past configuration
+    /// @param restore creates the rollback request for the number of a past configuration
     PlanReport answer(FeedSnapshot now, Snapshot cluster, Function<String, Request> restore) {
         if (resume) return RunPlan.ofRest(cluster).report(cluster);
         if (!maintain.isEmpty())

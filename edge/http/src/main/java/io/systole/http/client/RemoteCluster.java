@@ -52,7 +52,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     private static final Duration BEFORE_ANOTHER_TRY = Duration.ofSeconds(1);
 
     /// @param time  the cluster's time when the CIB was read
-    /// @param taken when that was, by the clock of this process
+    /// @param taken `System.nanoTime()` when the CIB was read
     private record Reading(Element document, Instant time, long taken) {}
 
     private final RemoteLeftovers leftovers = new RemoteLeftovers();
@@ -188,7 +188,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
                                 + escaped(after.number())
                                 + "?"
                                 + query(Disclosure.SHOWN));
-        // The status shows which parameters the agents call private.
+        // Keep the present status: it shows which parameters the agents declare as private.
         return document().changingChild("configuration", _ -> parsed(response.body()));
     }
 
@@ -275,7 +275,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         }
     }
 
-    /// Returns unknown reports if the server is away, so that a waiting command outlasts that.
+    /// Returns unknown reports if the server is unreachable, so that a waiting command survives the server's absence.
     @Override
     public DaemonReports reports() {
         try {

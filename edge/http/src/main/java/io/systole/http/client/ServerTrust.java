@@ -17,7 +17,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// A TLS trust manager that accepts a server whose certificate is signed as usual, or whose fingerprint is known. Most clusters
-/// sign their own.
+/// have a self-signed certificate.
 final class ServerTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager usual;
     private final Predicate<String> isKnown;

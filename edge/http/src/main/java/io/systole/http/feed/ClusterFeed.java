@@ -30,7 +30,7 @@ public final class ClusterFeed implements AutoCloseable {
 
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /// The minimum age at which a view is recomputed because the time for the next decision has passed.
+    /// When the scheduler's recheck time has passed, the view is recomputed, but only once the view is this old.
     private static final Duration LONGEST_VIEW = Duration.ofSeconds(10);
 
     private static final Duration LONGEST_REST = Duration.ofSeconds(2);
@@ -54,7 +54,7 @@ public final class ClusterFeed implements AutoCloseable {
     private final Thread thread;
     private volatile FeedSnapshot latest;
 
-    /// The newest CIB. It is ahead of `latest` if its state could not be computed.
+    /// The newest CIB. It is newer than `latest` if computing the state from this CIB has failed.
     private Element newest;
 
     private volatile Duration worked = Duration.ZERO;
@@ -81,7 +81,7 @@ public final class ClusterFeed implements AutoCloseable {
     /// Starts the feed, and returns when the first state is known.
     ///
     /// @param policy takes the policy that the CIB names, and returns the one that decides
-    /// @param name   for a cluster whose configuration gives it none
+    /// @param name   the cluster's name, if the CIB has none
     public static ClusterFeed start(
             Cluster cluster,
             InstantSource time,
@@ -106,7 +106,7 @@ public final class ClusterFeed implements AutoCloseable {
         return latest.json(time.instant());
     }
 
-    /// @param lastId the id of the last event that the reader has got, from this server or from that of another host
+    /// @param lastId the id of the last event that the reader has got, from this host's server or from another host's
     public EventReader read(Optional<String> lastId) {
         return new EventReader(this, events, lastId);
     }
@@ -213,7 +213,7 @@ public final class ClusterFeed implements AutoCloseable {
     private List<Event> newFencings() {
         if (!(cluster.fencings() instanceof Reported.Known<List<PastFencing>> now))
             return List.of();
-        // Without an earlier answer, none is known to be new.
+        // If no earlier query has succeeded, no fencing counts as new.
         List<PastFencing> known = fencings.orElse(now.value());
         fencings = now;
         return now.value().reversed().stream()

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /// A decision of the scheduler that moved something, as the API reports it.
 ///
-/// @param number the version of the CIB in which it shows first
+/// @param number the version of the CIB in which the decision first appears
 public record Decision(String number, Instant at, String summary, List<Move> moves) {
     private static final int MAX_SHOWN = 3;
 

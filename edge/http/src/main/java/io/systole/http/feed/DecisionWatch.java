@@ -30,7 +30,7 @@ final class DecisionWatch {
                         arrival.at(), new CibUpdate(arrival.document(), Optional.empty())));
     }
 
-    /// Returns an event for each decision that is new, or of which more is known.
+    /// Returns an event for each decision that is new, or whose details have changed.
     List<Event> after(List<Arrival> arrivals, boolean isAtRest) {
         arrivals.forEach(this::add);
         var news = new ArrayList<Event>();

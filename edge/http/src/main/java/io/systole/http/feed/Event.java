@@ -76,14 +76,14 @@ public sealed interface Event {
     /// @param changes line by line
     record Configuration(String index, List<String> changes) implements Event {}
 
-    /// Something has moved, or more is known of how it moved.
+    /// A decision has moved a resource, or further details of its moves are known.
     record Decided(Decision data) implements Event {}
 
     record Fencing(PastFencing data) implements Event {}
 
     record News(Instant at, String sentence) implements Event {}
 
-    /// The progress of a live migration. It is soon outdated, so it is not sent to clients later.
+    /// The progress of a live migration. This event is soon outdated, so it has no id from which a client could resume.
     record Progress(
             String resource,
             Optional<Double> share,

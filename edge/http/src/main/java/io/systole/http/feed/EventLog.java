@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 
 /// Buffers the latest events for all listening clients, formatted as server-sent events.
 ///
-/// Events are added in batches, each with all changes of one version of the CIB. The id of an event is the version up to which
-/// its reader knows everything. So only the last event of a batch has the id of the batch, and a reader whose connection breaks
-/// within a batch gets the whole batch again.
+/// Events are added in batches, each with all changes of one version of the CIB. An event's id is the last CIB version whose
+/// events are complete at that point. So only the last event of a batch has the batch's version; the others have the previous
+/// version. A reader whose connection breaks within a batch therefore gets the whole batch again.
 final class EventLog {
     /// How much is kept for readers that are slow or were away, in characters.
     private static final long KEPT = 1_000_000;
@@ -75,10 +75,11 @@ final class EventLog {
         return last.number();
     }
 
-    /// Returns the batch up to which a reader with this version knows everything, if all later ones are still buffered.
+    /// Returns the number of the batch after which a reader with this CIB version resumes, or empty if the version is not
+    /// buffered.
     ///
     /// Several batches can have the same version, because time alone causes events. The reader may have seen only the first of
-    /// them, which may be gone.
+    /// these batches, and that batch may have left the buffer. So if the oldest buffered batch has the version, it is sent again.
     synchronized Optional<Long> find(String index) {
         Batch oldest = batches.peek();
         if (oldest != null && oldest.index().equals(index)) return Optional.of(oldest.number() - 1);
@@ -99,7 +100,7 @@ final class EventLog {
         record End() implements Next {}
     }
 
-    /// Returns all events after a batch, which may itself be still to come. Waits if there are none.
+    /// Returns all events after the batch `number`, and waits if there are none. That batch may not have been added yet.
     synchronized Next after(long number, Duration timeout) throws InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
         while (!isClosed && last.number() <= number) {

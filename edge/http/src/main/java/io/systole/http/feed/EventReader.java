@@ -26,7 +26,8 @@ public final class EventReader implements AutoCloseable {
         beginning = EventLog.text("state", snapshot.index(), feed.json());
     }
 
-    /// Waits for the next text to send. The first is the whole state, unless the events since the last connection are known.
+    /// Waits for the next text to send. The first text is the whole state, unless the events since the client's last connection
+    /// are still buffered.
     ///
     /// @return empty if there will be nothing more
     public Optional<String> next() throws InterruptedException {

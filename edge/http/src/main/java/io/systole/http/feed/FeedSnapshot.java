@@ -14,7 +14,7 @@ import java.time.Instant;
 public record FeedSnapshot(
         Snapshot snapshot, ClusterView view, ClusterStatus status, String json, long batch) {
 
-    /// @param name for a cluster whose configuration gives it none
+    /// @param name the cluster's name, if the CIB has none
     static FeedSnapshot of(Snapshot snapshot, ClusterView view, ClusterStatus status, String name) {
         ClusterStatus named = status.cluster().isEmpty() ? status.named(name) : status;
         return new FeedSnapshot(snapshot, view, named, Json.line(named), 0);

@@ -12,10 +12,10 @@ import java.util.Optional;
 /// A migration, start, stop or change of role of one resource in a [Decision], as the API reports it.
 ///
 /// @param took     in seconds, also if it failed; none if its end is unknown
-/// @param decision its number
-/// @param because  sentences, each the reason of the one before, where they were asked for
+/// @param decision the number of the [Decision]
+/// @param because  a chain of sentences, in which each explains the one before; only if reasons were requested
 /// @param down     for a start: the seconds in which the resource did not run, if they are known
-/// @param afterLoss whether it had gone down with the host `from`
+/// @param afterLoss whether the resource had gone down with the host `from`
 /// @param pauseMillis how long a migrated guest stood still, if that is known
 public record Move(
         String resource,

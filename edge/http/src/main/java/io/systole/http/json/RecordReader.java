@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Deserializes JSON objects into records, and explains what is wrong with those that do not fit.
+/// Deserializes JSON objects into records, and explains what is wrong if an object does not fit its record.
 ///
 /// Lists, maps, booleans and optional members may be left out.
 public final class RecordReader {
@@ -35,7 +35,7 @@ public final class RecordReader {
         return new RecordReader(false).record(JsonReader.read(json), type, "The body");
     }
 
-    /// @param what for messages, with a capital letter
+    /// @param what the value's name in error messages, beginning with a capital letter
     private <R extends Record> R record(Object value, Class<R> type, String what)
             throws MalformedJson {
         if (!(value instanceof Map<?, ?> members))
