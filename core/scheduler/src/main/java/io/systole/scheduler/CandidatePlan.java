@@ -32,7 +32,8 @@ final class CandidatePlan {
         return analysis.assignment().holds();
     }
 
-    /// Returns the analysis without the actions that could never begin, or must not yet. Holds don't prevent all of these.
+    /// Returns the analysis without the actions that could never begin, or must not begin yet. A plan can contain such actions
+    /// despite its holds.
     ImpactAnalysis feasible() {
         if (feasible == null) feasible = withoutStuckActions();
         return feasible;

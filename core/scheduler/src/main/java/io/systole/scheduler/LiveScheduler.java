@@ -17,7 +17,7 @@ public final class LiveScheduler {
 
     /// @param schedule  the plan with its reasons
     /// @param graph     its graph in the form that the controller needs
-    /// @param prevented violations because of which plan verification has left steps out of the graph
+    /// @param prevented violations that plan verification has prevented by leaving steps out of the graph
     /// @param accepted  violations that remain in the graph, because a recovery needs those steps
     public record Decision(
             Schedule schedule,

@@ -32,6 +32,7 @@ public final class ReplacedDigests {
         return digests;
     }
 
+    /// Returns the digests that the configuration yields, for each history entry and for the unfencing of each node.
     private static Map<String, List<String>> expected(Cib cib, Instant now) {
         var situation = InterpretedStatus.read(Inventory.expand(cib, now, Policy.PACEMAKER));
         var digests = new LinkedHashMap<String, List<String>>();

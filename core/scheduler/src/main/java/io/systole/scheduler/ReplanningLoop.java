@@ -23,15 +23,20 @@ import java.util.function.Supplier;
 /// Plans repeatedly under the policy `continuity` to avoid outages, and picks the candidate plan with the lowest [PlanCost]. On a
 /// tie the first one wins.
 ///
-/// A candidate begins with some pins, that is, initial [Holds]. Each round adds holds for the resources that the last plan would
-/// interrupt without consent, until there are no more, or up to [#MAX_ROUNDS]. Holds include what follows from them, so it
-/// usually takes few.
+/// A candidate is planned in rounds, starting from some initial [Holds]. Each round adds holds for the resources that the
+/// previous plan would interrupt without consent. The rounds end when no hold is added, or after [#MAX_ROUNDS]. Few are usually
+/// needed, because a round also adds the holds that follow from the new ones.
 ///
-/// The first candidate begins with the standing holds. While the best one has a loss that may be avoidable, others follow: in
-/// which no service loses its room; in which VMs migrate to make room; with the moves that were skipped as mere preferences;
-/// those of [PacemakerPlacement]; and one that gives no room to what can't start.
+/// The first candidate starts from the standing holds, which depend on no plan. While the best candidate still has an outage that
+/// may be avoidable, these alternatives are tried in turn ("room" is free capacity on a node):
 ///
-/// Finally the best plan is changed where that costs no more: by [TargetRotation] and by [PostponedMigrations].
+/// 1. No running service loses its room to another resource.
+/// 2. VMs migrate to make room for VMs that are down.
+/// 3. The moves that were skipped as mere preferences are made.
+/// 4. Resources are placed as Pacemaker would place them ([PacemakerPlacement]).
+/// 5. Resources that can't start get no room.
+///
+/// Finally [TargetRotation] and [PostponedMigrations] may change the best plan, provided that its cost does not rise.
 final class ReplanningLoop {
     static final int MAX_ROUNDS = 12;
     private static final int MAX_SINGLE_MOVES = 16;
@@ -68,8 +73,8 @@ final class ReplanningLoop {
                 : best;
     }
 
-    private Result cheapest(Holds pins) {
-        CandidatePlan first = planning.apply(pins);
+    private Result cheapest(Holds initial) {
+        CandidatePlan first = planning.apply(initial);
         var room = new RoomCandidates(holdPlanner);
         Result best = settle(first);
         best = orCheaper(best, room::withRoomKept);
@@ -79,8 +84,8 @@ final class ReplanningLoop {
         return orCheaper(best, room::withUnusedRoomFreed);
     }
 
-    /// Gives each target of a failing migration its turn. The recursion ends because each round picks targets that have waited
-    /// longer.
+    /// Sends a VM whose migrations keep failing to another target, so that each target gets its turn. The recursion ends because
+    /// each call picks targets that have waited longer.
     private Result withTargetsInTurn(Result best) {
         List<Holds.Ban> bans = TargetRotation.bans(best.plan().feasible());
         while (!bans.isEmpty()) {
@@ -96,7 +101,8 @@ final class ReplanningLoop {
         return best;
     }
 
-    /// Returns a plan without the voluntary migrations, if that brings a VM back, or loses nothing and speeds up urgent work.
+    /// Returns a plan without the voluntary migrations in two cases: a VM that is down can then start, or urgent work is done
+    /// sooner at no higher cost.
     private Result withRecoveriesFirst(Result best, Holds standing) {
         CandidatePlan plan = best.plan();
         if (plan.feasible().migrating().isEmpty()) return best;
@@ -121,19 +127,20 @@ final class ReplanningLoop {
         if (own.plan().cost().avoidableLosses().isEmpty()) return own;
         var placement = new PacemakerPlacement(pacemakersPlacement.get(), first.analysis());
         Result best = own;
-        for (Holds pins : placement.candidates(own.plan().analysis(), own.plan().cost()))
+        for (Holds initial : placement.candidates(own.plan().analysis(), own.plan().cost()))
             if (!placement.spared(best.plan().analysis(), best.plan().cost()).isEmpty())
-                best = best.orCheaper(settle(pins));
+                best = best.orCheaper(settle(initial));
         return best;
     }
 
     private Result orCheaper(Result best, Function<ImpactAnalysis, Holds> candidate) {
         if (best.plan().cost().avoidableLosses().isEmpty()) return best;
-        Holds pins = candidate.apply(best.plan().analysis());
-        return pins.equals(best.plan().holds()) ? best : best.orCheaper(settle(pins));
+        Holds initial = candidate.apply(best.plan().analysis());
+        return initial.equals(best.plan().holds()) ? best : best.orCheaper(settle(initial));
     }
 
-    /// A move that lets another resource run is more than a preference. If all such moves together help, one of them may be enough.
+    /// Tries the moves that were skipped as mere preferences, because they may let a stopped resource run. If all of the moves
+    /// together help, each is also tried alone.
     private Result withSkippedMoves(Result calm) {
         var assignment = calm.plan().analysis().assignment();
         var down =
@@ -154,8 +161,8 @@ final class ReplanningLoop {
         return best;
     }
 
-    private Result settle(Holds pins) {
-        return settle(planning.apply(pins));
+    private Result settle(Holds initial) {
+        return settle(planning.apply(initial));
     }
 
     /// Runs the rounds, releases the holds that would keep a host from shutting down, and continues the rounds.
@@ -164,13 +171,14 @@ final class ReplanningLoop {
         return holdPlanner.releaseForShutdown(held.plan().analysis()).stream()
                 .map(released -> rounds(planning.apply(released)))
                 .reduce(Result::orCheaper)
-                // Beside a blocked resource, the release would only stop what a VM still needs.
+                // If a resource is blocked, the release would only stop a dependency that a VM
+                // still needs.
                 .filter(freed -> !freed.plan().cost().hasMoreViolationsThan(held.plan().cost()))
                 .orElse(held);
     }
 
-    /// Adds holds until there are no more, and returns the last plan. If some of its actions could never begin, an earlier plan
-    /// that costs less is returned instead.
+    /// Adds holds until there are no more, and returns the last plan. If that plan has actions that could never begin, and the
+    /// plan of an earlier round costs less, returns the earlier plan.
     private Result rounds(CandidatePlan first) {
         var plans = new ArrayList<>(List.of(first));
         Holds more = holdPlanner.extendHolds(first.analysis());

@@ -84,8 +84,8 @@ public final class Schedule {
         this.explanation = explanation;
     }
 
-    /// Returns the starts that are postponed to the next transition, and all actions that wait for them. The explanation still
-    /// includes them.
+    /// Returns the starts that are postponed to the next transition, and all actions that wait for these starts. The explanation
+    /// still includes the postponed actions.
     private Set<PlannedAction> postponedBoots() {
         ActionPlan whole = analysis.plan();
         var starts =
@@ -130,7 +130,8 @@ public final class Schedule {
                         : GraphWriter.write(plan.without(waiting), situation, assignment());
         var verified = VerifiedGraph.of(situation, constraints, due);
         if (verified.prevented().isEmpty()) return verified;
-        // An optional order must not take a step out together with the one that it waits for.
+        // Verify again without the optional orders: a step must not be left out only because it is
+        // optionally ordered after a harmful step.
         var plain =
                 GraphWriter.write(
                         analysis.plan().without(postponedBoots).without(waiting),
@@ -150,12 +151,12 @@ public final class Schedule {
                 .anyMatch(it -> situation.of(it).health().serviceWait().isPresent());
     }
 
-    /// Returns the resources whose start or migration waits for the service in a VM that has been started, each with that wait.
+    /// Returns the resources whose start or migration waits until the service of a newly started VM answers, by resource id.
     public Map<String, ServiceWait> serviceWaits() {
         return services().waits();
     }
 
-    /// @param followsMigration the plan has it wait for a migration
+    /// @param followsMigration the plan orders this work after a migration
     public record DueWork(UrgentWork work, boolean followsMigration) {}
 
     /// Returns the urgent work that does not wait for a service.
@@ -224,7 +225,8 @@ public final class Schedule {
                 .toList();
     }
 
-    /// Returns the resources that are held where they run. Each has only its first reason, because no causes are searched for.
+    /// Returns the resources that are held where they run. Each has only the immediate reason for its hold, without deeper
+    /// causes.
     public List<HeldResource> heldResources() {
         return analysis.stays(Hold::because);
     }

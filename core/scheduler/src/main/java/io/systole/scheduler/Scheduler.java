@@ -130,8 +130,8 @@ public final class Scheduler {
         return round;
     }
 
-    /// Returns the placement under the policy `pacemaker`. That policy reads the histories differently, so it needs its own
-    /// situation.
+    /// Returns the placement under the policy `pacemaker`. The situation is derived again, because that policy reads the
+    /// histories differently.
     private Assignment placeAsPacemaker() {
         var stock =
                 InterpretedStatus.read(
@@ -168,8 +168,8 @@ public final class Scheduler {
                 new ImpactAnalysis(situation, constraints, drift, planning.assignment(), plan));
     }
 
-    /// Adds actions and the orders between them. The sequence is that of Pacemaker's scheduler: it decides the numbers of
-    /// the actions, and what is looked at first when the plan is settled.
+    /// Adds actions and the orders between them. The stages run in the same sequence as in Pacemaker's scheduler. The sequence
+    /// decides the numbers of the actions, and which actions [PlanSettler] examines first.
     private void planActions(Planning planning) {
         RecoveryActions.plan(planning, situation.recoveryNeeds());
         RecoveryActions.plan(planning, constraints.demands());

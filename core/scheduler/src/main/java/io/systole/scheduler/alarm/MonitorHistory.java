@@ -34,6 +34,7 @@ record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
         return new MonitorHistory(results, failures);
     }
 
+    /// Whether the entry is a recurring monitor that has failed, or that was restarted because of an [UnconfirmedFailure].
     static boolean indicatesAlarm(HistoryEntry entry) {
         return isRecurringMonitor(entry) && (hasFailed(entry) || noteOf(entry).isPresent());
     }

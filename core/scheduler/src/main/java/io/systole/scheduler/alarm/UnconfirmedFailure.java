@@ -14,8 +14,9 @@ import java.util.TreeMap;
 /// A failure of a recurring monitor that does not count until a repetition confirms it. Meanwhile the resource counts as healthy.
 /// Such a failure is also called an alarm.
 ///
-/// The resource's monitors are started again instead of a probe, because a probe would check less, and the history keeps the
-/// failure of only one monitor. The state for the next plan is stored as a note in their step numbers.
+/// To repeat the check, the resource's recurring monitors are started again. A probe would check less. This includes monitors
+/// that have not failed, because the history keeps the failure of only one monitor. The scheduler keeps no state between plans,
+/// so the progress is encoded as a note in the step numbers of these monitors, which the controller records with their results.
 ///
 /// @param since    when the stage was reached
 /// @param failures the entries that must not count, oldest first; none once they are cleared
@@ -28,7 +29,8 @@ public record UnconfirmedFailure(
         List<HistoryEntry> failures,
         List<Monitor> monitors) {
 
-    /// Alarms count as consecutive unless this time, or three intervals of the slowest monitor, lie between them.
+    /// Two alarms count as consecutive if the gap between them is shorter than this time, or shorter than three intervals of the
+    /// slowest monitor.
     static final Duration QUIET_TIME = Duration.ofMinutes(10);
 
     public enum Stage {
@@ -40,10 +42,11 @@ public record UnconfirmedFailure(
         RECENT,
         /// The quiet time is over. The count of alarms is to be reset.
         EXPIRED,
+        /// The count of alarms has been reset. Nothing is to be done.
         PAST
     }
 
-    /// @param failCount the name of the node attribute in which Pacemaker counts its failures
+    /// @param failCount the name of the node attribute in which Pacemaker counts the monitor's failures
     public record Monitor(
             Interval interval, int expectedExitCode, String failCount, Note.MonitorRetry note) {}
 
@@ -56,7 +59,7 @@ public record UnconfirmedFailure(
         return stage == Stage.OPEN;
     }
 
-    /// Returns the fail counts of its monitors without this alarm, by the names of their node attributes.
+    /// Returns the fail count that each monitor would have without this alarm, by the name of its node attribute.
     public SortedMap<String, Integer> realFailCounts() {
         var counts = new TreeMap<String, Integer>();
         for (Monitor monitor : monitors)

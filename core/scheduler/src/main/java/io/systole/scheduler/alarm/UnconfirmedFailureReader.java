@@ -19,13 +19,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds an [UnconfirmedFailure] in a node's history of a resource, and decides whether the failed monitor is repeated.
+/// Finds an [UnconfirmedFailure] in a node's history of a resource, and decides whether the failed monitor is repeated. An
+/// unconfirmed failure is also called an alarm. A *note* ([MonitorRetry]) counts the alarms and repetitions; the history keeps it
+/// with the result of each repeated monitor.
 ///
-/// | the last failure is that of | it means |
+/// | the last failure comes from | consequence |
 /// |---|---|
 /// | any monitor, and all have succeeded since | a false alarm |
 /// | an ordinary monitor | the monitors are repeated, unless three alarms came shortly before |
-/// | a repetition that timed out | they are repeated again, `monitor-retries` times in all |
+/// | a repetition that timed out | the monitors are repeated again, `monitor-retries` times in all |
 /// | a repetition that did not time out | the resource has failed |
 public final class UnconfirmedFailureReader {
 
@@ -101,8 +103,8 @@ public final class UnconfirmedFailureReader {
                 && (role == Role.PROMOTED) == (expectedExitCode == ExitCode.PROMOTED);
     }
 
-    /// Whether the monitor is repeated. One with `interval-origin` or `start-delay` is repeated only if it has raised an alarm,
-    /// and one whose failure would reset the host is not.
+    /// Whether the monitor is repeated. A monitor with `interval-origin` or `start-delay` is repeated only if it has raised an
+    /// alarm. A monitor whose failure would reset the host is never repeated.
     private boolean isRepeated(Interval monitor) {
         var options =
                 OperationOptions.of(inventory, resource, Task.MONITOR, monitor, Optional.of(node));
@@ -126,6 +128,7 @@ public final class UnconfirmedFailureReader {
                 .orElseGet(this::answered);
     }
 
+    /// Whether the response to this failure may wait until the monitor has been repeated.
     private boolean mayWait(HistoryEntry failure) {
         var options =
                 OperationOptions.of(
@@ -137,6 +140,7 @@ public final class UnconfirmedFailureReader {
                 };
     }
 
+    /// Handles a failure after which not all monitors have succeeded. Returns empty if the failure counts.
     private Optional<UnconfirmedFailure> unanswered(HistoryEntry failure) {
         MonitorRetry note = MonitorHistory.noteOf(failure).orElse(NO_NOTE);
         boolean isNew = note.question() == 0;
@@ -154,6 +158,7 @@ public final class UnconfirmedFailureReader {
         return !inventory.cib().hasQuorum() && inventory.options().stopsWithoutQuorum();
     }
 
+    /// Handles the stages after a false alarm: all monitors have succeeded since the failure, or the failure is already cleared.
     private Optional<UnconfirmedFailure> answered() {
         HistoryEntry last = history.results().getLast();
         List<MonitorRetry> notes = monitors.stream().flatMap(it -> noteOf(it).stream()).toList();
@@ -201,8 +206,8 @@ public final class UnconfirmedFailureReader {
         return Math.clamp(count, 0, noted);
     }
 
-    /// Decides by the time of the monitor's last counted failure, because the count may lag behind the history, and another
-    /// monitor's failure may have replaced its own there.
+    /// Whether this monitor has raised the alarm. Its `last-failure` attribute decides, for two reasons: the fail count may lag
+    /// behind the history, and in the history another monitor's failure may have replaced this monitor's.
     private boolean hasRaisedAlarm(Interval monitor) {
         long counted = number(attribute("last-failure", monitor));
         return counted == 0

@@ -13,17 +13,18 @@ import java.util.Map;
 
 /// Collects the colocations that apply to a resource: its own, and those of its ancestors.
 ///
-/// A group's colocations apply to its first member as dependent and to its last member as primary, a clone's to every
-/// instance, a bundle's to its containers. Lists are sorted by partner, like each resource's own.
+/// Where a group is the dependent, the colocation applies to the group's first member; where it is the primary, to the last
+/// member. A clone's colocations apply to every instance, and a bundle's to its containers. All lists are sorted by the
+/// importance of the partner.
 ///
-/// One quirk of Pacemaker is reproduced: a second list isn't merged into the first. Instead its first element is added
-/// as many times as it has elements.
+/// One quirk of Pacemaker is reproduced: if a resource already has colocations, those of an ancestor are not merged in. Instead
+/// the ancestor's first colocation is added once for each of its colocations: `[a]` and `[b, c]` give `a`, `b` and `b`.
 public final class ColocationPartners {
     /// The progress of placement, as far as it decides which colocations count.
     public interface Progress {
         boolean isManaged(Resource resource);
 
-        /// Whether a resource inside a bundle already represents the bundle.
+        /// Whether placement has come so far that a promotable bundle's colocations apply to this resource inside the bundle.
         boolean representsBundle(Resource inside);
 
         /// The progress after all resources have been placed.
@@ -70,8 +71,8 @@ public final class ColocationPartners {
         return new Collector(Side.PRIMARY, primary).collect();
     }
 
-    /// Returns the colocations of [#withThis] whose dependent is a clone. These are few but are requested often: once for each VM
-    /// that is colocated with the clone.
+    /// Returns the colocations of [#withThis] whose dependent is a clone. The short list is cached, because it is requested once
+    /// for each VM that is colocated with `primary`.
     public List<Colocation> clonesWithThis(Clone primary) {
         if (primary.parent().isPresent()) return clonesAmong(withThis(primary));
         return clonesWithThis.computeIfAbsent(primary, _ -> clonesAmong(index.withThis(primary)));
@@ -142,7 +143,7 @@ public final class ColocationPartners {
             }
         }
 
-        /// An unmanaged member can't pass on the group's mandatory colocations, so the members after it get them
+        /// An unmanaged member can't pass on the group's mandatory colocations, so the later members get these colocations
         /// directly.
         private void afterUnmanagedMember(Group group) {
             for (Resource member : group.children()) {

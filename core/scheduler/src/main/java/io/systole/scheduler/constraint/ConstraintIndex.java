@@ -59,7 +59,7 @@ public final class ConstraintIndex {
         byThen.computeIfAbsent(then, _ -> new ArrayList<>()).add(new Link(id, first, then));
     }
 
-    /// Returns the orderings by which `first` has to be up while `then` is.
+    /// Returns the mandatory orderings that require `first` to run while `then` runs.
     private List<Link> links(Primitive first, Primitive then) {
         var links = new ArrayList<Link>();
         var firsts = first.lineage();
@@ -69,7 +69,7 @@ public final class ConstraintIndex {
         return links;
     }
 
-    /// Returns the ids of the orderings by which `first` has to be up while `then` is.
+    /// Returns the ids of the mandatory orderings that require `first` to run while `then` runs.
     public List<String> between(Primitive first, Primitive then) {
         return links(first, then).stream().map(Link::id).distinct().toList();
     }

@@ -93,7 +93,8 @@ final class ConstraintTargets {
         return expanded;
     }
 
-    /// Returns the set for the id in a plain attribute: the members of a template or tag without sequence, or the resource alone.
+    /// Wraps the id from an attribute such as `rsc` in a resource set. A template or tag gives a non-sequential set of its
+    /// members, and a resource gives a set of one.
     ResourceSet setOf(String id, Map<String, String> attributes) {
         List<String> members = membersOf(id);
         var all = new LinkedHashMap<>(attributes);

@@ -171,8 +171,8 @@ public final class Constraints {
         return Optional.ofNullable(unpromotable.get(clone));
     }
 
-    /// Returns the connection to the only node where the resource may run. The resource runs inside this connection, or inside
-    /// the resource that also contains the connection.
+    /// Returns the connection to the remote or guest node to which the resource is confined. A resource is confined if its
+    /// meta-attribute `container` names that connection, or the VM or container of that guest node.
     public static Optional<Primitive> confiningConnection(Primitive primitive) {
         return ImpliedColocations.confiningConnection(primitive);
     }

@@ -4,9 +4,9 @@ import io.systole.cib.config.ConstraintDefinition.OrderDefinition;
 import io.systole.scheduler.inventory.Resource;
 import java.util.Optional;
 
-/// The values of `on-move`: what happens to the dependent resource of an ordering while the first one moves and can't migrate
-/// live. Configured by the ordering's attribute `on-move`, or by a meta-attribute of the dependent resource, because Pacemaker's
-/// tools reject unknown attributes of orderings.
+/// The values of `on-move`: what happens to the `then` resource of an ordering when its `first` resource moves by a stop and a
+/// start. The value is an attribute of the ordering. It can also be a meta-attribute of the dependent (`then`) resource, because
+/// Pacemaker's tools reject unknown attributes of orderings.
 public enum OnMove {
     /// Not configured.
     UNSPECIFIED,

@@ -27,7 +27,7 @@ public sealed interface Ordering {
         RESTARTING_INVERSE,
         /// Never at the same time.
         SERIALIZE,
-        /// One resource leaves a node before the other, which must not run beside it, starts there.
+        /// For two resources that must not share a node: one leaves the node before the other starts there.
         LEAVE_BEFORE_COME
     }
 
@@ -50,7 +50,7 @@ public sealed interface Ordering {
 
     /// The later operations wait until enough of the first ones can happen.
     ///
-    /// @param gate the name of the pseudo-action after enough of them (`one-or-more:ID`)
+    /// @param gate the name of the pseudo-action that stands between `firsts` and `thens` (`one-or-more:ID`)
     record AtLeast(
             String constraintId,
             String gate,

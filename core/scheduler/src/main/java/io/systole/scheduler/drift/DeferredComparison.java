@@ -5,7 +5,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 
 /// A comparison of parameters that must wait until a bundle's container has been placed, because the address of the bundle's
-/// connection is that of the host. Made by {@link Drift#settle}.
+/// connection is that of the container's host. {@link Drift#settle} makes the comparison.
 public sealed interface DeferredComparison {
     Primitive connection();
 

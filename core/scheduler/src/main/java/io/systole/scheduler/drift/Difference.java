@@ -29,14 +29,16 @@ public sealed interface Difference {
     /// @param question the number of the attempt, from 1
     record CheckNeeded(Primitive resource, Node node, int question) implements Difference {}
 
-    /// The new parameters seem to name something else: the resource must stop there and can't migrate.
+    /// The new parameters seem to name another guest or service than the running one: the resource must stop there and can't
+    /// migrate.
     record Replaced(Primitive resource, Node node) implements Difference {}
 
-    /// The change monitor has not found the resource, but the agent may not have looked. The resource is not restarted, and can't
-    /// migrate.
+    /// The change monitor has not found the resource, but the agent may have failed before it looked for the resource. The
+    /// resource is not restarted, and can't migrate.
     record Doubted(Primitive resource, Node node, InconclusiveChange doubt) implements Difference {}
 
-    /// The monitor that an [InconclusiveChange] has started is no longer needed, and its only record is a failure.
+    /// Cancels the confirmation monitor of an [InconclusiveChange] that is no longer needed. The history has only a failure of
+    /// this monitor, and no regular entry.
     record FailedConfirmation(Cancel cancel) implements Difference {
         @Override
         public Primitive resource() {
@@ -56,7 +58,7 @@ public sealed interface Difference {
 
     /// A recurring operation must be cancelled there.
     ///
-    /// @param callId the number by which the node knows it
+    /// @param callId the number by which the node knows the operation
     record Cancel(
             Primitive resource,
             Node node,

@@ -69,7 +69,7 @@ public final class Drift {
         return agentChanged.contains(resource);
     }
 
-    /// Whether the resource's new parameters may name something other than what runs.
+    /// Whether the resource's new parameters may name another guest or service than the running one.
     public boolean isReplaced(Primitive resource) {
         return replaced.contains(resource);
     }

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Implements `on-change=keep`: replaces the restart after a parameter change by a [ChangeMonitor], and evaluates its result.
+/// Implements `on-change=keep`: replaces the restart after a parameter change by a [ChangeMonitor], and evaluates its result. If
+/// that result is inconclusive, a recurring *confirmation* monitor follows ([InconclusiveChange]).
 public final class KeptChanges {
     private static final int MAX_ATTEMPTS = 3;
 
@@ -76,15 +77,16 @@ public final class KeptChanges {
                         .orElseGet(() -> new Difference.Replaced(resource, node)));
     }
 
-    /// The stop has ended the confirmation monitor, but its "not running" would stay in `crm_mon`.
+    /// Whether the only remaining failure is that of the confirmation monitor. A stop has ended this monitor, but its "not
+    /// running" would stay in `crm_mon`.
     private boolean hasOnlyFailedConfirmation(Primitive resource, OperationHistory history) {
         return history.record().entries().stream()
                         .anyMatch(it -> it.isLastFailure() && InconclusiveChange.isConfirmation(it))
                 && situation.ownFailCount(resource, history.node()) == 0;
     }
 
-    /// Cancels the confirmation monitor and clears its failure, which Pacemaker's tools and scheduler would take for one of the
-    /// VM.
+    /// Cancels the confirmation monitor and clears its failure. Pacemaker's tools and scheduler would mistake that for a failure
+    /// of the VM.
     private static List<Difference> endOfConfirmation(
             Primitive resource, OperationHistory history) {
         String reason = "the changed parameters are accepted";
@@ -115,7 +117,8 @@ public final class KeptChanges {
         return ChangeMonitor.isResult(entry) || ChangeMonitor.confirms(entry);
     }
 
-    /// A recurring monitor keeps its place in the history, so one that is older than the change monitor would fail unnoticed.
+    /// Restarts a recurring monitor that is older than the change monitor. Its entry keeps its place in the history, before the
+    /// change monitor's result, so a later failure would go unnoticed.
     private static List<Difference> renewed(
             Primitive resource, Node node, HistoryEntry monitor, List<Difference> found) {
         return found.isEmpty() && !monitor.isLastFailure()
@@ -130,6 +133,7 @@ public final class KeptChanges {
                 && restart.task().equals(Task.START);
     }
 
+    /// Whether the resource may keep running after a parameter change, with a change monitor instead of a restart.
     boolean mayKeep(Primitive resource) {
         var activity = situation.of(resource);
         return situation.inventory().policy().has(Behavior.KEEP_AFTER_CHANGE)

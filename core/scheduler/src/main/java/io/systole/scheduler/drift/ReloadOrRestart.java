@@ -38,7 +38,7 @@ final class ReloadOrRestart {
                 resource, node, entry.task(), entry.interval(), callId, reason);
     }
 
-    /// Adds the differences, and the need to clear the fail count if there is one.
+    /// Adds the entry's differences to `found`. If the operation has changed, also requests that any fail count is cleared.
     void judge(
             Primitive resource,
             Node node,

@@ -77,8 +77,8 @@ final class BundleBuilder {
             });
         }
 
-        /// Notifications and the attribute target of the bundled primitive also apply to its clone, the attribute
-        /// target to the bundle as well.
+        /// Copies settings of the bundled primitive upwards: `notify` to its clone, and `container-attribute-target` to the clone
+        /// and the bundle.
         private void liftFromInstances(Clone clone) {
             for (Resource instance : clone.children()) {
                 if (instance.options().notifies()) clone.setOptions(clone.options().notifying());

@@ -13,8 +13,8 @@ import java.util.Optional;
 /// @param wanted            requested number of replicas
 /// @param replicas          actual number of replicas
 /// @param perHost           how many replicas one host may run
-/// @param unique            replicas are unique instances; depends on the configured value, even where `perHost` was
-///                          corrected
+/// @param unique            replicas are unique instances. True if `replicas-per-host` is above 1, even if `perHost` was lowered
+///                          to 1 because the bundle has a control port but no IP range
 /// @param addresses         IP addresses of the replicas from number 0 on; there may be fewer than replicas
 record BundleLayout(
         BundleDefinition definition,

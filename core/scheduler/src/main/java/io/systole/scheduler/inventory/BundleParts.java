@@ -151,8 +151,8 @@ final class BundleParts {
         }
     }
 
-    /// Every container can resolve all others by name. `add-host=false` only selects another option for it (a quirk of
-    /// Pacemaker).
+    /// Every container can resolve all others by name. `add-host=false` only changes the command-line option that passes the
+    /// names (a quirk of Pacemaker).
     private String hostEntries() {
         boolean addHost =
                 !layout.definition().engine().equals("rkt")

@@ -67,8 +67,9 @@ final class CloneBuilder {
 
     /// Adds the next instance. Instances beyond `clone-max` exist only to hold what history reports.
     ///
-    /// If a member's agent makes the clone anonymous, this is applied to all instances except the newest, so the other
-    /// members of the last instance still count as unique. Pacemaker does the same.
+    /// A clone is forced to be anonymous if one of its agents does not support unique instances. As in Pacemaker, only the
+    /// earlier instances are then marked anonymous. So in the last instance of a cloned group, the members with other agents
+    /// still count as unique.
     Resource addInstance(Clone clone) {
         if (clone.isForcedAnonymous())
             for (Resource earlier : clone.children())

@@ -75,9 +75,9 @@ public record ClusterOptions(
         }
     }
 
-    /// Returns how long resources may migrate away from a host before it is fenced, if the host is alive and is fenced only
-    /// because something failed on it: `evacuate-before-fencing`, default 60 s; 0 disables it. Only the policy `continuity` uses
-    /// it.
+    /// Returns `evacuate-before-fencing`: how long resources may migrate away from a host before the host is fenced. It applies
+    /// to a host that is alive, and is fenced only because an operation failed there. The default is 60 s; 0 means no evacuation.
+    /// Only the policy `continuity` uses this option.
     public Duration evacuateBeforeFencing() {
         return raw("evacuate-before-fencing")
                 .flatMap(Interval::parse)

@@ -107,7 +107,8 @@ public final class InventoryBuilder {
         return options;
     }
 
-    /// Returns the collector of instants at which the decision may change without a new CIB, except for instants that rules name.
+    /// Returns the collector of instants at which the decision may change without a new CIB, such as the end of a backoff.
+    /// Instants that come from rules are in [#ruleChanges].
     public Changes changes() {
         return changes;
     }
@@ -124,7 +125,7 @@ public final class InventoryBuilder {
                 .min(Comparator.naturalOrder());
     }
 
-    /// Returns the earliest future instant that no rule names.
+    /// Returns the earliest future instant in [#changes] alone.
     public Optional<Instant> nextRetry() {
         return changes.earliest();
     }
@@ -218,7 +219,7 @@ public final class InventoryBuilder {
         return primitive;
     }
 
-    /// Sets the resource that contains a resource found in history.
+    /// Sets the launcher (the containing VM or container) of a resource that is known only from a history.
     public void setLauncher(Primitive resource, Primitive launcher) {
         resource.setLauncher(launcher);
         resource.remoteNode()

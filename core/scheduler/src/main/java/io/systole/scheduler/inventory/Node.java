@@ -101,8 +101,8 @@ public final class Node {
         return connection().flatMap(Primitive::launcher);
     }
 
-    /// Whether the node is inside a bundle's container. If the configuration also lists it as a cluster member, it is treated as
-    /// one, but no other resources are placed there.
+    /// Whether the node is inside a bundle's container. The configuration may also list such a node as a cluster member. The node
+    /// is then treated as a member, but no other resources are placed on it.
     public boolean isInsideBundle() {
         return kind == Kind.BUNDLE || bundleNodeSince != Integer.MAX_VALUE;
     }

@@ -2,13 +2,13 @@ package io.systole.scheduler.inventory;
 
 /// The values of `on-drain`: what may happen to a running resource that must leave its node although it hasn't failed.
 public enum OnDrain {
-    /// Only live migration. If that is impossible, it stays.
+    /// Only live migration. If that is impossible, the resource stays.
     LIVE("live"),
     /// Live migration if possible, otherwise a stop and a start elsewhere.
     RELOCATE("relocate"),
-    /// It stops, and stays stopped while its node is drained.
+    /// The resource stops, and stays stopped while its node is drained.
     STOP("stop"),
-    /// It stays, even on a drained node.
+    /// The resource stays, even on a drained node.
     STAY("stay");
 
     private final String word;

@@ -12,9 +12,9 @@ public enum OnFail {
     RESTART,
     /// Reconnect to the remote node, and fence it if necessary.
     RESET_REMOTE,
-    /// Restart the resource that contains it.
+    /// Restart the VM or container that contains the failed resource.
     RESTART_CONTAINER,
-    /// Move it off this node.
+    /// Move the resource off this node.
     BAN,
     /// Do nothing until an administrator intervenes.
     BLOCK,

@@ -76,7 +76,8 @@ public final class Primitive extends Resource {
         return OnDrain.of(this, migratable);
     }
 
-    /// Returns the capacity it needs, as written. For a primitive in a bundle it is counted for the container instead.
+    /// Returns the capacity that the resource needs, as written. For a primitive in a bundle, the container has the utilization
+    /// instead.
     public Map<String, String> utilization() {
         return utilization;
     }
@@ -104,12 +105,13 @@ public final class Primitive extends Resource {
         return Optional.empty();
     }
 
-    /// Returns the resource that contains it: the VM or container of a connection, or the one named by `container`.
+    /// Returns the resource that contains this one: the VM or container of a connection, or the resource that the meta-attribute
+    /// `container` names.
     public Optional<Primitive> launcher() {
         return Optional.ofNullable(launcher);
     }
 
-    /// Returns the resources whose [#launcher] this is.
+    /// Returns the resources that this resource contains, as their [#launcher].
     public List<Primitive> launched() {
         return Collections.unmodifiableList(launched);
     }

@@ -35,7 +35,7 @@ public abstract sealed class Resource permits Primitive, Collective {
     /// @param maintenance     unmanaged because of maintenance
     /// @param unique          not part of an anonymous clone
     /// @param promotable      belongs to a promotable clone
-    /// @param targetRole      the configured role if it limits the next one (STOPPED, UNPROMOTED), else UNKNOWN
+    /// @param targetRole      `target-role` if it limits the role that the resource may get (STOPPED, UNPROMOTED), else UNKNOWN
     /// @param migrationThreshold fail count at which it must leave the node; 0: never
     /// @param failureTimeout  after which failures are forgotten; ONCE (zero): never
     public record Options(
@@ -198,7 +198,7 @@ public abstract sealed class Resource permits Primitive, Collective {
         return topIncludingBundle() instanceof Bundle && parent != null;
     }
 
-    /// Returns the resource itself, or the whole clone if its instances are anonymous. A ban of one instance applies to this
+    /// Returns the resource to which a ban of this one applies: the whole clone for an anonymous instance, otherwise this
     /// resource.
     public Resource uniqueOwner() {
         return isUnique() ? this : top();

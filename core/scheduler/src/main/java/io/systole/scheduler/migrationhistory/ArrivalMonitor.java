@@ -17,11 +17,11 @@ import java.util.Optional;
 /// | `on-migration-check-fail` | `alert` | `alert`: the failure is reported and nothing is stopped; `restart`: the resource is recovered |
 ///
 /// The operation is a `monitor` with the meta-attribute `migration_check`. Its result is distinguished from that of a probe by
-/// the step number ([StepNumber]). If it finds that nothing runs at all, that counts like the result of any other monitor.
+/// the step number ([StepNumber]). The result "not running" counts like that of any other monitor.
 ///
-/// The monitor also runs if the resource only seems to have arrived, because it runs on the target and not on the source. A
-/// paused copy that was left behind by a failed migration gives the same answers when the resource later dies on the source, and
-/// nothing else reveals the difference.
+/// The monitor also runs if no arrival was recorded, but probes find the resource on the target and not on the source. The probes
+/// give the same answers if a failed migration has left a paused domain on the target, and the guest then died on the source.
+/// Only this monitor can distinguish the two cases.
 ///
 /// @param level greater than 0
 public record ArrivalMonitor(int level, Answer answer) {

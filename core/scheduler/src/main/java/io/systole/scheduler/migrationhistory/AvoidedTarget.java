@@ -12,6 +12,7 @@ import java.util.Optional;
 /// @param hasMigratedSince the resource has migrated to another node since the last of these failures
 /// @param wasRestarted the resource migrates with post-copy, and has been restarted since
 /// @param lastFailure the entry of the last failure; empty once an attempt to another target has replaced it
+/// @param lastingError the error of the last failure, from a record that outlasts the entry
 public record AvoidedTarget(
         Node target,
         int failures,

@@ -10,9 +10,9 @@ import java.util.List;
 /// Recognizes the results of change monitors in a history. With `on-change=keep`, this one-time monitor replaces the restart
 /// after a parameter change: it tests whether the agent finds the resource running with the new parameters.
 ///
-/// Pacemaker's controller records it in the place of the start, with the new digest. A stop gets the parameters of the last start
-/// or probe that ended as expected. So the monitor expects "running": after any other answer the stop still reaches what was
-/// started.
+/// Pacemaker's controller records the monitor's result in the place of the start, with the digest of the new parameters. A later
+/// stop gets the parameters of the last start or probe that ended as expected. The monitor therefore expects "running". After any
+/// other result, the stop still gets the old parameters, and so stops the guest that was actually started.
 public final class ChangeMonitor {
     /// The step's meta-attribute that holds the number of the attempt.
     public static final String NAME = "change-check";
@@ -20,13 +20,13 @@ public final class ChangeMonitor {
     /// The meta-attribute that marks each step of a resource that has not been started since its parameters changed.
     public static final String KEPT = "change-kept";
 
-    /// The attempt number of a monitor that only passes the parameters to the host. Its result decides nothing.
+    /// The attempt number of a monitor that only passes the new parameters to the host. Its result decides nothing.
     public static final int REMINDER = 0;
 
     private ChangeMonitor() {}
 
-    /// Whether the resource has `on-change=keep` and can use it. No monitor shows that a fence device, a connection or a
-    /// container of a bundle fits its parameters.
+    /// Whether the resource has `on-change=keep` and can use it. Fence devices, connections and parts of bundles can't, because
+    /// their monitors don't show whether the new parameters are in effect.
     public static boolean isWantedFor(Primitive resource) {
         return resource.meta("on-change").filter("keep"::equalsIgnoreCase).isPresent()
                 && !resource.isFenceDevice()
@@ -34,7 +34,7 @@ public final class ChangeMonitor {
                 && !resource.isBundled();
     }
 
-    /// Returns the number of the attempt whose result the entry is; [#REMINDER] if there is none.
+    /// Returns the attempt number of a change monitor's entry; [#REMINDER] for any other entry.
     public static int attemptOf(HistoryEntry entry) {
         return entry.note() instanceof Note.ChangeCheck(int question) ? question : REMINDER;
     }
@@ -50,8 +50,8 @@ public final class ChangeMonitor {
         return false;
     }
 
-    /// Returns the entries without an outdated failure of a change monitor. That stays recorded as the last failure even when a
-    /// probe has replaced the restart that followed it.
+    /// Returns the entries without an outdated failure of a change monitor. Such a failure stays recorded as the last failure,
+    /// even after the resource was restarted and a newer probe has replaced the entry of that start.
     public static List<HistoryEntry> withoutOutdated(List<HistoryEntry> entries) {
         for (HistoryEntry entry : entries)
             if (entry.isLastFailure()
@@ -83,7 +83,8 @@ public final class ChangeMonitor {
                 && NodeReport.ofExitCode(last) != ProbeAnswer.RUNS;
     }
 
-    /// Whether the resource was not found after a migration, with parameters that may name something else.
+    /// Whether a probe after a migration may have missed the resource: the probe found nothing, but used changed parameters that
+    /// may name another guest.
     ///
     /// @param entries of one node, oldest first
     public static boolean mayHaveMissed(List<HistoryEntry> entries) {

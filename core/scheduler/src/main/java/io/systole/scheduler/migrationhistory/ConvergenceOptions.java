@@ -12,7 +12,7 @@ import java.util.Optional;
 /// The settings that help a live migration converge when a libvirt guest changes its memory faster than it is copied. Only the
 /// policy `continuity` uses them.
 ///
-/// @param throttles whether QEMU may slow down its CPUs (`migration-throttle`)
+/// @param throttles whether QEMU may slow down the guest's CPUs (`migration-throttle`)
 /// @param maxPause  how long the guest may be paused at the end (`migration-max-pause`); zero leaves that to libvirt
 public record ConvergenceOptions(boolean throttles, Duration maxPause) {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
@@ -45,7 +45,7 @@ public record ConvergenceOptions(boolean throttles, Duration maxPause) {
     }
 
     /// Returns the value of `migrate_options` for `migrate_to`, if it differs from the configured one. Other operations must not
-    /// get it: their parameters are compared with the configuration, and a difference restarts the VM.
+    /// get this value: their parameters are compared with the configuration, and a difference restarts the VM.
     public Optional<String> migrateOptions(Map<String, String> parameters) {
         String options = parameters.getOrDefault("migrate_options", "");
         return throttles && !options.contains(AUTO_CONVERGE)

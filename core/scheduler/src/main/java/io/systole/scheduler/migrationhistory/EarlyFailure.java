@@ -4,8 +4,8 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.MigrationReport;
 import java.util.List;
 
-/// Recognizes the errors with which libvirt refuses a migration before it copies anything. An error that a broken migration can
-/// also end with, such as a lost connection, does not belong here.
+/// Recognizes the errors with which libvirt refuses a migration before it copies anything. Errors that can also occur during the
+/// transfer, such as a lost connection, must not be listed here.
 final class EarlyFailure {
     private static final List<String> ERRORS =
             List.of(

@@ -21,16 +21,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Handles the cases in which the probe results of source and target mislead about where a VM runs after a migration.
-/// [UncertainMigrations] applies these rules before [LocationDecision].
+/// [UncertainMigrations] applies these rules before [LocationDecision]. A *copy* is a domain of the VM on one host; during a
+/// migration both hosts have one.
 ///
 /// | finding | why the answers mislead | conclusion |
 /// |---|---|---|
-/// | `migrate_from` could not even look for the guest | that agent's probe says "not running", and its stop "done" | `Unseen` |
-/// | the failure of `migrate_from` is erased, the source is gone, and no host has seen the guest since | perhaps as above | `Unseen` |
-/// | no `migrate_from` was run, the target does not find the guest, and no other host has it | perhaps as above | `AwaitingArrival` |
+/// | `migrate_from` could not even look for the guest | on such a target every probe says "not running", and every stop succeeds | `Unseen` |
+/// | the failure of `migrate_from` is erased, the source is gone, and no host has seen the guest since | the target's agent may be unable to look for the guest | `Unseen` |
+/// | no `migrate_from` was run, the target does not find the guest, and no other host has it | the target's agent may be unable to look for the guest | `AwaitingArrival` |
 /// | `migrate_to` was killed, and neither host reports the guest absent | libvirt may still be copying | `StillCopying` |
-/// | the migration has failed, and the source is gone without an answer | the copy on the target may be incomplete | it is stopped |
-/// | a post-copy migration has failed after it may have begun, and the guest is on the source | it may be paused forever, without its memory | it is restarted |
+/// | the migration has failed, and the source is gone without an answer | the copy on the target may be incomplete | that copy is stopped |
+/// | a post-copy migration has failed after it may have begun, and the guest is on the source | the guest may be paused forever, without its memory | the VM is restarted |
 final class EvidenceRules {
     /// Exit codes of an agent that has rejected its parameters or missed a file before it looked for the guest.
     private static final Set<Integer> REFUSALS =
@@ -40,7 +41,7 @@ final class EvidenceRules {
                     ExitCode.NOT_INSTALLED,
                     ExitCode.NOT_CONFIGURED);
 
-    /// The time within which a migration ends after its agent, unless options make it outlive the agent.
+    /// How long a migration may continue after its agent has ended, unless the [TransferMode] lets it outlive the agent.
     private static final Duration MAX_SETTLING_TIME = Duration.ofSeconds(20);
 
     private static final long SHORTEST_PAUSE_SECONDS = 5;
@@ -105,6 +106,7 @@ final class EvidenceRules {
                 .filter(_ -> isSuspect && target.isReachable() && !target.says(ProbeAnswer.ABSENT));
     }
 
+    /// Rows 1 and 2 of the table.
     private Optional<MigrationConclusion> unseen() {
         boolean applies =
                 (attempt.isDeparture()
@@ -118,8 +120,9 @@ final class EvidenceRules {
         return in(NOT_HERE, HERE, Gap.SIGHT_OF_TARGET, toProbe);
     }
 
-    /// Whether the guest has left, and only the note in the target's probe still shows that `migrate_from` has failed. Without
-    /// the source it can't be repeated. A clean-up erases the note.
+    /// Whether the guest has left the source, and the entry of the failed `migrate_from` is gone. Only the count of failed
+    /// migrations, noted in the step number of the target's probe, still shows the failure. `migrate_from` can't be repeated
+    /// without the source. A clean-up erases the note, too.
     private boolean hasLostArrival() {
         return source.report().lacksStop()
                 && !source.isReachable()
@@ -128,6 +131,7 @@ final class EvidenceRules {
                 && reports.stream().allMatch(NodeReport::hasNeverSeenIt);
     }
 
+    /// Row 3 of the table.
     private Optional<MigrationConclusion> arrivalDue() {
         boolean applies =
                 attempt.isDeparture()
@@ -142,7 +146,7 @@ final class EvidenceRules {
         return in(HERE, HERE, Gap.ARRIVAL, List.of());
     }
 
-    /// Has both hosts probed again, at intervals that grow with the time since `migrate_to` ended.
+    /// Row 4 of the table. Requests new probes of both hosts, at intervals that grow with the time since `migrate_to` ended.
     private Optional<MigrationConclusion> stillCopying() {
         boolean wasKilled = attempt.isDeparture() && attempt.hasFailed() && !attempt.isAnswered();
         if (!wasKilled || !source.mayHaveIt() || !target.mayHaveIt()) return Optional.empty();
@@ -161,6 +165,7 @@ final class EvidenceRules {
                 isDue ? ends().map(End::node).toList() : List.of());
     }
 
+    /// Row 5 of the table.
     private Optional<MigrationConclusion> withoutSource() {
         if (source.isReachable()
                 || source.report().answer() == ProbeAnswer.ABSENT
@@ -172,6 +177,7 @@ final class EvidenceRules {
                 List.of());
     }
 
+    /// Row 6 of the table.
     private Optional<MigrationConclusion> brokenPostCopy() {
         boolean applies =
                 isPostCopy()
@@ -188,7 +194,8 @@ final class EvidenceRules {
                 .map(MigrationConclusion::damaged);
     }
 
-    /// `systoled` reports libvirt's error only after the failure is recorded, so the probes may be faster.
+    /// Whether to wait for `systoled` to report libvirt's error. The report comes only after the failure is recorded, so the
+    /// probes may finish first.
     private boolean awaitsReport() {
         long age = inventory.now().getEpochSecond() - attempt.entry().end();
         boolean awaits =
@@ -200,7 +207,7 @@ final class EvidenceRules {
         return awaits;
     }
 
-    /// "Not running" means that the guest had left before this attempt, so nothing was half copied.
+    /// If `migrate_to` has returned "not running", the guest had left before this attempt, so nothing was half copied.
     private boolean mayHaveBrokenPostCopy() {
         return attempt.isDeparture()
                 && isPostCopy()

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Detects a failure that need not interrupt a resource which is known to run on another host: a failed probe on a host where it
-/// was never started, or a failed stop after it had migrated away.
+/// Detects two failures that need not interrupt a resource which is known to run on another host. One is a failed probe on a host
+/// where the resource was never started. The other is a failed stop on a host from which the resource has migrated away.
 ///
-/// Pacemaker considers the resource active on both hosts and stops it on both. But a failed probe doesn't mean that the
-/// resource runs. So it keeps running where it is known to run. On the host of the failed probe it is stopped to be
-/// safe; if that fails too, this host is fenced.
+/// For example, db runs on node1 and its probe fails on node2. Pacemaker considers db active on both hosts, and stops it on both.
+/// But the failed probe doesn't mean that db runs on node2. So under `continuity` db keeps running on node1, and is stopped on
+/// node2 to be safe. If that stop fails too, node2 is fenced.
 public final class FailedProbe {
     private FailedProbe() {}
 
@@ -76,8 +76,9 @@ public final class FailedProbe {
                 .isPresent();
     }
 
-    /// A successful `migrate_to` counts, too: the resource is on its way to where it will run. A probe that was repeated
-    /// because the other host has lost its history does not: it may have found the paused copy of a failed migration.
+    /// Whether a node's entries show the resource running. A successful `migrate_to` counts, too: the resource is on its way to
+    /// its target. A probe does not count if it was repeated because another host has lost its history. Such a probe may have
+    /// found a paused domain that a failed migration has left.
     private static boolean runsOn(List<HistoryEntry> entries) {
         return latest(entries)
                 .filter(it -> runs(it) && !(it.note() instanceof StepNumber.Note.RepeatedProbe))

@@ -11,8 +11,8 @@ import java.util.List;
 public final class HiddenOperation {
     private HiddenOperation() {}
 
-    /// Whether the node has reported nothing since the rewrite. A running monitor rules it out: a stopped resource has none, and
-    /// `migrate_to` cancels them.
+    /// Whether the node has reported nothing since the rewrite. An active recurring monitor rules out a hidden operation: a
+    /// stopped resource has no monitors, and `migrate_to` cancels them.
     ///
     /// @param entries of one resource on one node
     public static boolean isPossible(List<HistoryEntry> entries) {
@@ -23,8 +23,8 @@ public final class HiddenOperation {
         return !entries.isEmpty();
     }
 
-    /// Whether the hidden operation may be a `migrate_to`. Nothing leaves a node whose last probe or stop has left it without the
-    /// resource.
+    /// Whether the hidden operation may be a `migrate_to`. That is impossible if the node's last entry is a stop, or a probe that
+    /// found nothing.
     public static boolean mayBeDeparture(List<HistoryEntry> entries) {
         if (!isPossible(entries)) return false;
         HistoryEntry last = HistoryOrder.sorted(entries).getLast();

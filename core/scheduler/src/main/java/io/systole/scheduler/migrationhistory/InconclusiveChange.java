@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The state of a VM whose parameters have changed, and which a [ChangeMonitor] has not found, although its agent may not have
-/// looked for it. The VM is left as it is.
+/// The state of a VM after a [ChangeMonitor] has not found it with its changed parameters. That result is inconclusive, because
+/// the agent may have failed before it looked for the guest. The VM is left as it is.
 ///
-/// If its parameters are invalid or its file is missing, `VirtualDomain` answers a probe with "not running", and a recurring
-/// monitor with an error. So only "not running" from a recurring monitor, the confirmation, shows that the new parameters name
-/// another guest. The confirmation has an interval of its own, so that it replaces no configured monitor. It keeps running, and
-/// so notices when the file appears.
+/// If the parameters are invalid or the definition file is missing, `VirtualDomain` answers a probe with "not running", but a
+/// recurring monitor with an error. So an extra recurring monitor is started, the *confirmation*. Only its "not running" shows
+/// that the new parameters name another guest. The confirmation has an interval of its own, so that it replaces no configured
+/// monitor. It keeps running, and so notices when the file appears.
 ///
 /// @param question the attempt number of the change monitor
 /// @param answer   the confirmation's result in words; empty before there is one
@@ -62,7 +62,8 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
         HistoryEntry result = confirmation.get();
         boolean isAnswered = result.status() == ExecutionStatus.DONE.code();
         if (isAnswered && result.exitCode() == ExitCode.NOT_RUNNING) return Optional.empty();
-        // The change monitor's message names the parameter; the other says "considered stopped".
+        // The change monitor's message names the parameter; the confirmation's only says
+        // "considered stopped".
         String message =
                 Stream.of(changeResult, result)
                         .flatMap(it -> it.attribute("exit-reason").stream())
@@ -74,8 +75,8 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
                 new InconclusiveChange(runs ? Stage.WITHDRAWN : Stage.REJECTED, question, message));
     }
 
-    /// Whether a configured monitor has found the guest stopped. It still has the former parameters, so it does look for the
-    /// guest.
+    /// Whether a configured monitor has found the guest stopped. Such a monitor still uses the former parameters, so its result
+    /// is reliable.
     private static boolean isGuestFoundStopped(HistoryEntry entry) {
         return isFailedMonitor(entry)
                 && !isConfirmation(entry)
@@ -100,8 +101,8 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
         return entry.interval().isRecurring() && entry.note() instanceof Note.ChangeCheck;
     }
 
-    /// Returns the entries that show the state of the VM. While it is in doubt, the error or timeout of a monitor does not count:
-    /// with these parameters it could not be repeated.
+    /// Returns the entries that show the state of the VM. While the VM is in doubt, the error or timeout of a monitor does not
+    /// count, because the monitor could not be repeated with the changed parameters.
     public static List<HistoryEntry> counted(List<HistoryEntry> entries, boolean isInDoubt) {
         return entries.stream()
                 .filter(it -> !isConfirmation(it))

@@ -18,8 +18,8 @@ import java.util.Optional;
 record LocationDecision(
         Optional<Node> source, ProbeAnswer atSource, Map<Node, ProbeAnswer> others) {
 
-    /// The outcome for a resource that may run only once, at the source and on one other node. Empty: the node's own
-    /// history decides.
+    /// A row of the decision table: the state of an uncloned resource on the source and on one other node. Where a state is
+    /// empty, that node's own history decides.
     record Row(Optional<Place> atSource, Optional<Place> elsewhere) {
         private static Row of(Place atSource, Place elsewhere) {
             return new Row(Optional.of(atSource), Optional.of(elsewhere));
@@ -102,8 +102,8 @@ record LocationDecision(
         return ProbeAnswer.ABSENT;
     }
 
-    /// While answers are missing, the resource counts as being on the source, unless it can't be there or runs on
-    /// another node.
+    /// While answers are missing, the resource counts as being on the source, unless the source is lost or has reported it
+    /// absent, or another node has reported it running.
     Map<Node, Place> untilAnswered() {
         var places = new LinkedHashMap<Node, Place>();
         var running = firstThatAnswered(ProbeAnswer.RUNS);

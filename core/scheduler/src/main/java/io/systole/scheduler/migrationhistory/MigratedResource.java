@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 /// Identifies the resource or clone instance whose migrations [UncertainMigrations] examines.
 ///
 /// @param name  its name in the histories
-/// @param hosts only migrations to or from these nodes concern it. Empty if it may run only once, so that all nodes
-///              report on the same resource. An anonymous instance has one host, or two while it migrates between them
-/// @param removed it is no longer configured, so nodes without a history of it are never probed
+/// @param hosts the nodes whose migrations concern the instance. An anonymous instance has one host, or two while it migrates.
+///              Empty for a resource that may run only once, because all nodes then report on the same resource
+/// @param removed the resource is no longer configured, so nodes without a history of it are never probed
 public record MigratedResource(String name, List<String> hosts, boolean removed) {
     public MigratedResource {
         hosts = List.copyOf(hosts);

@@ -19,10 +19,10 @@ import java.util.Optional;
 /// Decides how long a target is avoided after live migrations to it have failed, separately for each resource and
 /// target.
 ///
-/// The number of failures in a row is part of step numbers ([StepNumber]) and thereby of the history. It is in the
-/// entries of the migration and of the probe of the target after it. The probe's entry remains when another target is
-/// tried. A failed operation without this number counts as one failure. An attempt that `systoled` has aborted for other
-/// work, or on request, does not count.
+/// The number of failures in a row is encoded in step numbers ([StepNumber]), and so is kept in the history. Two places have the
+/// number: the entries of the migration, and the entry of the probe that follows on the target. The probe's entry remains when
+/// another target is tried. A failed operation without the number counts as one failure. An attempt does not count if `systoled`
+/// has aborted it, for other work or on request.
 public record MigrationBackoff(OperationHistories status, InventoryBuilder inventoryBuilder) {
     /// Returns the targets to which the last migration has failed, in natural name order. The end of each pause is recorded as an
     /// instant at which results may change.
@@ -135,7 +135,7 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
         return last;
     }
 
-    /// A resource that was started again begins with a clean record.
+    /// Returns the latest successful start on any node. Migration failures before it normally no longer count.
     private Optional<HistoryEntry> lastStart(String name) {
         return status.nodes().stream()
                 .flatMap(host -> status.entries(host, name).stream())

@@ -9,15 +9,15 @@ import java.util.Optional;
 
 /// The conclusion about where a resource runs after an uncertain migration, with the evidence that is still missing.
 ///
-/// @param places      its state on each node; for a missing node its own history decides
+/// @param places      the resource's state on each node. For a node that is not in the map, the node's own history decides
 /// @param gap         what remains unknown
 /// @param toProbe     the nodes whose answers are due
-/// @param attempt     present if the gap is between two known nodes
-/// @param unconfirmed the node on which it is assumed to have arrived because it runs there and no longer on the source, although
-///                    no arrival was recorded and no arrival monitor has run since. An incomplete copy would give the same
-///                    answers
-/// @param suspectCopy the node on which it must be stopped if the source can't be probed after all
-/// @param isDamaged   it seems to run, but must be restarted
+/// @param attempt     the migration that the gap concerns, if its source and target are known
+/// @param unconfirmed the target, if the arrival is only assumed: the resource runs there and no longer on the source, but no
+///                    arrival was recorded and no [ArrivalMonitor] has run since. An incompletely migrated domain would give the
+///                    same probe results
+/// @param suspectCopy the node on which the resource must be stopped if the source can't be probed after all
+/// @param isDamaged   the resource seems to run, but must be restarted
 public record MigrationConclusion(
         Map<Node, Place> places,
         Gap gap,
@@ -32,7 +32,7 @@ public record MigrationConclusion(
         /// It runs there, or is assumed to.
         HERE,
         NOT_HERE,
-        /// It must be stopped there, because another copy runs or is recorded there.
+        /// It must be stopped there, because the node may have a second domain of the VM, or its history still lacks the stop.
         LEFTOVER
     }
 
@@ -43,9 +43,9 @@ public record MigrationConclusion(
         ANSWER,
         /// `migrate_from` has not run.
         ARRIVAL,
-        /// The end of a copy that has outlived its agent.
+        /// The end of a memory transfer that continues although `migrate_to` was killed.
         END_OF_COPY,
-        /// An agent that can look for the guest on the target.
+        /// A reliable probe of the target, whose agent can't look for the guest.
         SIGHT_OF_TARGET
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 ///
 /// | meta-attribute | default | meaning |
 /// |---|---|---|
-/// | `migration-attempts` | 3 | number of failures in a row, over all targets, after which it stays where it is for some time |
+/// | `migration-attempts` | 3 | number of failures in a row, over all targets, after which the resource stays on its node for some time |
 /// | `migration-backoff` | 10s | how long a target is avoided after the first failure; doubled after each further one |
 /// | `migration-backoff-max` | 10min | upper limit of that time |
 ///

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// The state of a resource's latest live migration. `MigrationStates` derives it from the histories, and the planner and the
 /// module `control` read it. `docs/reference/migrations.md` has the state diagram.
 ///
-/// Failed targets and leftover copies are not states, because they occur beside any of them.
+/// Failed targets and leftovers are not states, because they can occur in any state. [MigrationStatus] has them.
 public sealed interface MigrationState {
 
     record None() implements MigrationState {}
@@ -22,8 +22,8 @@ public sealed interface MigrationState {
     /// `migrate_to` has succeeded, and `migrate_from` is due or pending.
     record AwaitingArrival(Node source, Node target, Instant since) implements MigrationState {}
 
-    /// `migrate_from` is pending on a target that has no other history, for example without probes. Pacemaker's rules don't
-    /// take that for a half-done migration, so it requires no node.
+    /// `migrate_from` is pending on a target that has no other history, for example because probes are disabled. Pacemaker's
+    /// rules don't treat this as a half-done migration, so this state does not bind the resource to a node.
     record ArrivingUnprobed(MigrationRoute ends, Instant since) implements MigrationState {}
 
     /// The resource runs on the host, and has yet to be stopped on the nodes that may have a leftover.
@@ -73,8 +73,9 @@ public sealed interface MigrationState {
         }
     }
 
-    /// An election or a join has rewritten the history on its host, and erased any pending `migrate_to`. The guest may be on its
-    /// way to any node. A probe on the host resolves this, because it is queued behind a running operation.
+    /// A DC election or a joining node has caused a rewrite of the history on the VM's host, and erased any pending `migrate_to`.
+    /// The guest may be on its way to any node. A probe on the host resolves this, because the probe is queued behind a running
+    /// operation.
     record PossiblyCopying(Node host, List<Node> otherNodes) implements MigrationState {
         public PossiblyCopying {
             otherNodes = List.copyOf(otherNodes);
@@ -96,8 +97,9 @@ public sealed interface MigrationState {
 
     /// A hypervisor runs the VM where no agent has found it. It is neither started, stopped nor moved.
     ///
-    /// @param host    where it counts as running: where the histories have it if it is healthy there, else where it is reported
-    /// @param toProbe the hosts whose agents may end the doubt now
+    /// @param host    where the VM counts as running: the host that the histories name, if the VM is healthy there; otherwise the
+    ///                host that reports it
+    /// @param toProbe the hosts on which a probe may resolve the doubt now
     record Stray(Node host, List<RunningReport> reports, List<Node> toProbe)
             implements MigrationState {
         public Stray {

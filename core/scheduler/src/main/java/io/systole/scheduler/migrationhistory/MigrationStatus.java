@@ -6,10 +6,10 @@ import java.util.Optional;
 
 /// The [MigrationState] of one resource, together with its leftovers and the targets to which migration has failed.
 ///
-/// @param leftovers     nodes where it does not run, but must still be stopped
-/// @param decidesNode   the state decides its node for now, wherever it is preferred
+/// @param leftovers     nodes where the resource does not run, but must still be stopped
+/// @param decidesNode   the resource must be on [MigrationState#node] for now, whatever its scores are
 /// @param failedTargets targets to which live migration has failed, and until when each is avoided
-/// @param uncheckedOn   the node where it seems to have arrived live with no [ArrivalMonitor] since
+/// @param uncheckedOn   the node to which the resource seems to have migrated, if no [ArrivalMonitor] has run there since
 public record MigrationStatus(
         MigrationState state,
         List<Node> leftovers,

@@ -10,7 +10,9 @@ import io.systole.model.Task;
 import java.util.List;
 import java.util.Optional;
 
-/// Interprets the history entries that one node has recorded for a resource since a migration attempt.
+/// Interprets the history entries that one node has recorded for a resource since a migration attempt. Below, "since" and "later"
+/// always refer to that attempt. An *answer* is a result that shows whether the resource runs on the node, such as that of a
+/// probe or a stop.
 final class NodeReport {
     private final RecordedMigration attempt;
     private final String host;
@@ -77,7 +79,8 @@ final class NodeReport {
                 .anyMatch(it -> isAnswer(it) || (isStart(it) && it.isCompleted() && isLater(it)));
     }
 
-    /// Whether a recurring monitor or a [ChangeMonitor] has answered on the node since. Neither runs for a leftover copy.
+    /// Whether a recurring monitor or a [ChangeMonitor] has answered on the node since. These monitors never run for a leftover
+    /// domain.
     boolean wasMonitoredSince() {
         return entries.stream()
                 .filter(it -> it.interval().isRecurring() || ChangeMonitor.isResult(it))
@@ -134,7 +137,7 @@ final class NodeReport {
     static ProbeAnswer meaning(HistoryEntry entry) {
         if (entry.task().equals(Task.STOP))
             return entry.succeeded() ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
-        // Whatever it answers, what was started with the former parameters still runs.
+        // Whatever a change monitor returns, the guest with the former parameters still runs.
         if (ChangeMonitor.isResult(entry)) return ProbeAnswer.RUNS;
         // A failed arrival monitor has replaced the probe that found the VM, and describes only its
         // service.

@@ -8,11 +8,12 @@ import java.util.Optional;
 
 /// The wait for the service of a VM that has been started, but whose service check has not passed yet.
 ///
-/// The script `check-guest` keeps a transient attribute of the VM's host for that long. Its value is `until` in epoch seconds.
+/// During the wait, the script `check-guest` keeps a transient attribute on the VM's host. The attribute's value is `until` in
+/// epoch seconds.
 ///
 /// @param until when the dependants start even without the service
 public record ServiceWait(String resource, NodeName host, Instant until) {
-    /// The meta-attribute of a start that lets the script end at once, and repeat the check in the background.
+    /// A meta-attribute of the start operation. With it, `check-guest` returns at once and repeats the check in the background.
     public static final String META = "service-wait";
 
     public static String attribute(String resource) {

@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 
-/// The deadline by which migrations must have left a node that shuts down.
+/// The deadline by which VMs must have migrated off a node that shuts down.
 ///
-/// After `shutdown-escalation`, 20 minutes by default, the node's controller exits, and the node is fenced with all that it still
-/// runs. The deadline is at half of that time. The last quarter is kept for stopping what could not migrate.
+/// After `shutdown-escalation`, 20 minutes by default, the node's controller exits, and the node is fenced with the resources
+/// that still run on it. The deadline is at half of that time. The last quarter is kept for stopping what could not migrate.
 ///
 /// @param requested when the shutdown was requested
 public record ShutdownDeadline(Instant requested, Duration escalation) {

@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 
 /// Describes to an operator a stray guest: a VM that a hypervisor runs outside the cluster's control.
 ///
-/// @param hosts    the hosts that report it
-/// @param recorded another host on which the cluster has it as running, if only one reports it
+/// @param hosts    the hosts that report the guest
+/// @param recorded the host on which the histories show the VM running, if that differs from the only host that reports the guest
 /// @param isHidden the agent on one of the hosts can't find it
-/// @param stop     the command that ends a copy at once, on its host
+/// @param stop     the command that ends the guest at once, on the host where the command is run
 public record StrayGuest(
         String resource,
         List<NodeName> hosts,
@@ -23,7 +23,8 @@ public record StrayGuest(
         hosts = List.copyOf(hosts);
     }
 
-    /// A host without `systoled` can't confirm its copy. Its monitor does.
+    /// Whether the VM runs on two hosts. The recorded host counts without a report: it may lack `systoled`, and the VM's monitor
+    /// confirms that the VM runs there.
     public boolean runsTwice() {
         return hosts.size() > 1 || recorded.isPresent();
     }

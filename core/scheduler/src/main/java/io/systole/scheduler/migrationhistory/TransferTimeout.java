@@ -7,9 +7,9 @@ import java.time.Duration;
 
 /// Computes the timeout of `migrate_to` and `migrate_from`.
 ///
-/// Pacemaker takes the configured one, 20 s by default. Under `continuity` a VM gets at least a minute, and on top of it a
-/// second for every 32 MiB of its memory (`memory` in its utilization, in MiB). A longer configured timeout counts. The
-/// time doubles with each failed attempt, up to an hour.
+/// Pacemaker uses the configured timeout, 20 s by default. Under `continuity` a VM gets a minute, plus a second for every 32 MiB
+/// of its memory (`memory` in its utilization, in MiB). If the configured timeout is longer, it is used instead. The time doubles
+/// with each failed attempt, up to an hour.
 public final class TransferTimeout {
     private static final Duration LEAST = Duration.ofMinutes(1);
     private static final Duration MOST = Duration.ofHours(1);

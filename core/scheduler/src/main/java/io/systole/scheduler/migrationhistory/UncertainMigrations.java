@@ -22,19 +22,20 @@ import java.util.stream.Stream;
 
 /// Finds migrations with an uncertain result, and decides from later reports of the nodes where the resource is.
 ///
-/// A failed migration doesn't show where the resource runs. Most often it still runs on the source, unchanged. So nodes
-/// without a later report are probed before anything else is done. Then:
+/// A failed migration doesn't show where the resource runs. Most often it still runs on the source, unchanged. So nodes without a
+/// later report are probed before anything else is done. Their answers decide as follows, where a *copy* is the VM's domain on
+/// one node:
 ///
 /// | source | target | meaning |
 /// |---|---|---|
-/// | runs | not running | it stays where it is |
+/// | runs | not running | the resource stays on the source |
 /// | not running | runs | the migration has succeeded after all |
-/// | runs | runs | the copy on the target is stopped; if its arrival was certain, the one on the source |
-/// | not running | not running | it is started again |
-/// | failed | runs | if the agent had reported that it did not leave, the copy is stopped and the resource is recovered on the source; otherwise it has migrated |
+/// | runs | runs | the copy on the target is stopped; if the target has recorded a successful arrival, the copy on the source is stopped instead |
+/// | not running | not running | the resource is started again |
+/// | failed | runs | the resource has migrated, unless the source's agent has reported that it did not leave. Then the target's copy is stopped, and the resource is recovered on the source |
 ///
-/// [EvidenceRules] has the exceptions. For a lost host that is about to be fenced, the worst is assumed. If the entry doesn't
-/// name both nodes, all nodes are probed, and the one that recorded the entry counts as the source.
+/// [EvidenceRules] has the exceptions. For a lost host that is about to be fenced, the worst is assumed. If the migration's
+/// history entry doesn't name both nodes, all nodes are probed, and the node that recorded the entry counts as the source.
 public final class UncertainMigrations {
     private final OperationHistories status;
     private final InventoryBuilder inventoryBuilder;
@@ -65,8 +66,8 @@ public final class UncertainMigrations {
                 .anyMatch(it -> it.hasFailed() || (hasLeft(it) && isOver(it, subject)));
     }
 
-    /// Returns the ends of an uncertain migration that have left the cluster while the resource may have been there. A node that
-    /// is lost during its shutdown looks as if it had left in good order.
+    /// Returns the sources and targets of uncertain migrations that have left the cluster while the resource may have run on
+    /// them. They may have crashed: a node that is lost during its shutdown looks as if it had shut down cleanly.
     public List<Node> vanishedEnds(MigratedResource subject) {
         var ends = new ArrayList<Node>();
         for (RecordedMigration attempt : status.migrations(subject.name()))
@@ -78,7 +79,8 @@ public final class UncertainMigrations {
         return ends;
     }
 
-    /// Fencing deletes a node's history, so a node without one has nothing.
+    /// Whether the resource may be on this end of the migration. A node without a history runs nothing, because fencing deletes
+    /// the history.
     private boolean mayHaveIt(RecordedMigration attempt, String end, MigratedResource subject) {
         return switch (nodeReport(attempt, end, subject).answer()) {
             case RUNS, FAILED, LOST -> true;
@@ -91,8 +93,8 @@ public final class UncertainMigrations {
         return attempt.isDeparture() && attempt.namesBothNodes() && attempt.entry().succeeded();
     }
 
-    /// Whether the resource runs on one end of a half-finished migration, according to a later report there; empty if there is
-    /// none.
+    /// Whether the resource runs on one end of a half-finished migration, according to that node's later results; empty if the
+    /// node has no later result.
     public Optional<Boolean> runsOn(MigratedResource subject, Node end, Node source, Node target) {
         return status.migrations(subject.name()).stream()
                 .filter(attempt -> attempt.host().equals(source.name().value()))
@@ -109,6 +111,7 @@ public final class UncertainMigrations {
                         });
     }
 
+    /// Whether later results have made this successful `migrate_to` irrelevant.
     private boolean isOver(RecordedMigration departure, MigratedResource subject) {
         var source = nodeReport(departure, departure.host(), subject);
         if (source.isSettled()) return true;
@@ -142,7 +145,7 @@ public final class UncertainMigrations {
         return latest == null ? migratedOn(attempts, subject) : decide(latest, subject, resource);
     }
 
-    /// Handles a resource that left the source without a successful arrival on record, but has migrated on or was started since.
+    /// Handles a resource that has left the source, and has since migrated again or been started. Its arrival was never recorded.
     /// No node needs to be probed. What may be left on the source is stopped.
     private Optional<MigrationConclusion> migratedOn(
             List<RecordedMigration> attempts, MigratedResource subject) {
@@ -155,7 +158,8 @@ public final class UncertainMigrations {
                 .map(source -> new MigrationConclusion(Map.of(source, Place.LEFTOVER)));
     }
 
-    /// The source may look as if it had never stopped: a pending probe replaces the record of that stop.
+    /// Whether a later start or migration has superseded a `migrate_to` whose arrival was never recorded. The source may then
+    /// look as if it had never stopped the resource, because a pending probe replaces the record of the stop.
     private boolean isSuperseded(RecordedMigration departure, MigratedResource subject) {
         String target = departure.target();
         return status.arrivalOf(departure).filter(HistoryEntry::succeeded).isEmpty()
@@ -165,7 +169,8 @@ public final class UncertainMigrations {
                         || nodeReport(departure, target, subject).hasNewerResult());
     }
 
-    /// Whether both ends are gone, the target with its history, and a third host has recorded a later arrival from that target.
+    /// Whether a third host shows that the migration has succeeded. For example, db has left node1 for node2. Both nodes are
+    /// gone, and so is node2's history. But node3 has recorded a later arrival of db from node2.
     private boolean hasArrivedFromTarget(
             RecordedMigration departure,
             List<RecordedMigration> attempts,
@@ -183,8 +188,8 @@ public final class UncertainMigrations {
                                 HistoryOrder.compareAcrossNodes(it.entry(), departure.entry()) > 0);
     }
 
-    /// Whether the resource has arrived, and what is left on the source is being stopped right now. That is not a second place
-    /// where it runs.
+    /// Whether the resource has arrived, and what is left on the source is being stopped right now. The source then does not
+    /// count as a second node on which the resource runs.
     private boolean isBeingCleanedUp(RecordedMigration attempt, MigratedResource subject) {
         if (!hasLeft(attempt)) return false;
         String source = attempt.source();
@@ -199,8 +204,8 @@ public final class UncertainMigrations {
         return there.hasArrived() && !there.isSettled() && there.answer() == ProbeAnswer.RUNS;
     }
 
-    /// Whether the resource is leaving the source right now, as ordered by a DC that is gone, and the target was probed since.
-    /// Agents report the copy there as running although it is still paused.
+    /// Whether `migrate_to` is still running, and a probe has already found the resource on the target. This happens when the DC
+    /// that ordered the migration is gone. Agents report the domain on the target as running although it is still paused.
     private boolean isArriving(RecordedMigration attempt, MigratedResource subject) {
         return attempt.isDeparture()
                 && attempt.namesBothNodes()
@@ -244,6 +249,7 @@ public final class UncertainMigrations {
         return !attempt.namesBothNodes() && reachabilityOf(attempt.host()) == NodeReachability.DOWN;
     }
 
+    /// Whether the migration no longer matters: the resource has since been started, migrated again, or found on a third host.
     private boolean isSettled(RecordedMigration attempt, MigratedResource subject) {
         return runsElsewhere(attempt, subject)
                 || status.nodes().stream()
@@ -251,8 +257,8 @@ public final class UncertainMigrations {
                         .anyMatch(node -> nodeReport(attempt, node, subject).isSettled());
     }
 
-    /// Whether the resource was found running on a third host since, it has left the source, and the target is down, or has no
-    /// history of it and is probed anyway.
+    /// Whether the resource has since been found running on a third host, and is on neither end of the migration. The source must
+    /// be down or have reported it absent. The target must be down, or have no history of the resource and so be probed anyway.
     private boolean runsElsewhere(RecordedMigration attempt, MigratedResource subject) {
         if (!subject.isSingle() || !attempt.namesBothNodes()) return false;
         String target = attempt.target();
@@ -276,8 +282,8 @@ public final class UncertainMigrations {
     private ProbeAnswer answer(RecordedMigration attempt, String host, MigratedResource subject) {
         NodeReachability there = reachabilityOf(host);
         if (there == NodeReachability.DOWN) return ProbeAnswer.ABSENT;
-        // Its history was deleted after the stop. A probe would write a new one, to be deleted
-        // again.
+        // The history of a removed resource is deleted after its stop. A probe would write a new
+        // history, which would be deleted again.
         if (subject.removed() && status.entries(host, subject.name()).isEmpty())
             return ProbeAnswer.ABSENT;
         ProbeAnswer said = nodeReport(attempt, host, subject).answer();
@@ -309,8 +315,8 @@ public final class UncertainMigrations {
                                 ? decision.ofSingleResource(arrival(attempt, subject))
                                 : decision.ofInstances();
         if (places.isEmpty() && nodesToProbe.isEmpty()) return Optional.empty();
-        // Without its stop, Pacemaker's library sees the resource on the source, and SBD would
-        // reset that host at its shutdown.
+        // Until the source records a stop, Pacemaker's library sees the resource there, and SBD
+        // would reset the source when it shuts down.
         boolean lacksStop =
                 nodesToProbe.isEmpty()
                         && subject.isSingle()

@@ -6,12 +6,12 @@ import java.util.Optional;
 /// Describes to an operator a VM that is in doubt: the scheduler leaves it alone because it is unclear where or whether it runs.
 ///
 /// @param node      where it probably runs
-/// @param source    another host that has a part of the evidence, such as the one that it has left
+/// @param source    another host that is involved, such as the source of the VM's migration
 /// @param fact      a clause that begins with "it" or "its"
 /// @param cause     the agent's message, without secrets
 /// @param remedy    the next step, in lower case and without a full stop
 /// @param firstStep what must be done before a clean-up, in the same form
-/// @param cleanUp   what a clean-up would do
+/// @param cleanUp   what a clean-up, which deletes the VM's histories, would do
 /// @param endsByItself whether waiting is enough
 public record UncertainVm(
         String resource,
@@ -28,7 +28,7 @@ public record UncertainVm(
         ERASES_EVIDENCE,
         /// Only the report of `systoled` would remain.
         LEAVES_REPORT,
-        /// The probes would find two copies.
+        /// The probes would find the VM on two hosts, and restart it.
         RESTARTS,
         HARMLESS
     }

@@ -7,14 +7,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The hosts that have reported that they can't run a VM. They come last for a start, unless the [StartBans] exclude them.
+/// The hosts that have reported that they can't run a VM. A start uses these hosts only as a last resort, and never a host that
+/// the [StartBans] exclude.
 ///
-/// @param areExcluded the VM must not migrate there either. False if it would be stopped instead, because its host can't wait
+/// @param areExcluded the VM must not migrate to these hosts. False if the VM would then be stopped, because its present host is
+///                    about to shut down or be fenced
 public record UnfitHosts(
         Map<Node, List<HostFact.Unfit>> defects, boolean areExcluded, StartBans startBans) {
     public static final UnfitHosts NONE = new UnfitHosts(Map.of(), false, StartBans.NONE);
 
-    /// The permanent node attribute that lists the VMs that may leave the node for an unfit host, as `web,db`.
+    /// The name of a permanent node attribute. It lists the VMs that may migrate from that node even to an unfit host, as
+    /// `web,db`.
     public static final String FORCED = "systole-forced";
 
     public UnfitHosts {

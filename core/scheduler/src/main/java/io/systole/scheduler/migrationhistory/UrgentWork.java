@@ -1,6 +1,6 @@
 package io.systole.scheduler.migrationhistory;
 
-/// Cluster work that takes precedence over voluntary migrations, because it ends an outage, must come before the end of one, or
+/// Cluster work that takes precedence over voluntary migrations, because it ends an outage, is a precondition for ending one, or
 /// has a deadline.
 public sealed interface UrgentWork {
     record Fencing(String subject) implements UrgentWork {}

@@ -55,7 +55,8 @@ final class AttributeObserver {
                 .orElse("");
     }
 
-    /// Returns the value of the attribute if all hosts answer, provided that a `ping` resource on the node maintains it.
+    /// Returns the value that the attribute has when all pinged hosts answer; empty unless a `ping` resource on the node
+    /// maintains the attribute.
     private Optional<Long> expected(Node node, String attribute) {
         for (Primitive primitive : situation.runningOn(node)) {
             String type = primitive.agent().type();

@@ -152,8 +152,8 @@ final class CloneObserver {
         return touched.isEmpty() ? situation.of(clone).knownOn() : touched;
     }
 
-    /// A bundle's node that is also configured as a node counts as an ordinary one for resources configured before the
-    /// bundle.
+    /// Whether the bundle's node counts as an ordinary node for this clone. It does if the CIB also lists it as a node, and the
+    /// clone is configured before the bundle.
     private boolean isConfiguredBefore(Node node, Clone clone) {
         var inventory = situation.inventory();
         boolean configured =

@@ -27,7 +27,7 @@ public final class ConfiguredResources {
             if (resource instanceof Primitive it) primitives.putIfAbsent(it.baseId(), it);
     }
 
-    /// Returns the primitives of which one copy runs, without fence devices.
+    /// Returns the primitives that are not cloned, without fence devices.
     public Set<String> single() {
         return single;
     }

@@ -147,7 +147,8 @@ public final class Observation {
                 .flatMap(it -> RunningMigration.of((Primitive) it, situation));
     }
 
-    /// Returns why a migration of the primitive from this host must not be aborted, even if its record has been erased.
+    /// Returns why a migration of the primitive from this host must not be aborted. Works even if the history entry of the
+    /// migration has been erased.
     public synchronized Optional<RunningMigration.Obstacle> abortObstacle(
             String resourceName, NodeName source) {
         var inventory = situation.inventory();

@@ -35,7 +35,7 @@ import java.util.Optional;
 /// @param migratable  its configuration allows live migration
 /// @param migration   how far its latest live migration has come
 /// @param migrationLimit the timeout of its pending `migrate_to`
-/// @param serviceWait present while it has been started, and its service does not answer yet
+/// @param serviceWait present if the VM has been started and its service does not answer yet
 /// @param doubt       the description for an operator if it is unclear where or whether it runs
 /// @param probed      each host that is online has reported whether it runs there
 /// @param keptAfterChange it kept running when its parameters changed, and has not been started since

@@ -172,8 +172,8 @@ final class ResourceObserver {
                 bundle.replicas().stream().map(this::replica).toList());
     }
 
-    /// A replica is shown as its bundled primitive, with the name of its connection and the node of its container. If
-    /// the container isn't active, the node of a pending operation on it isn't shown.
+    /// A replica is shown as its bundled primitive, with the name of its connection and the node of its container. If the
+    /// container isn't active, no node is shown, even if an operation on the container is pending.
     private ResourceStatus.Single replica(Bundle.Replica replica) {
         var shown = replica.instance().orElse(replica.container());
         String name =

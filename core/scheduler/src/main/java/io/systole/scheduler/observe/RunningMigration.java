@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /// A migration whose `migrate_to` is running, and whether it may be aborted. After an abort the VM stays on its source.
 ///
-/// @param maxPause how far the final pause may be raised; zero: not at all
-/// @param obstacle why it must not be aborted
+/// @param maxPause the limit up to which the guest's pause at the end of the migration may be extended; zero: no extension
+/// @param obstacle why the migration must not be aborted
 public record RunningMigration(
         String resource,
         NodeName source,

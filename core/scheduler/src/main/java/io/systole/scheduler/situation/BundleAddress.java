@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /// Decides whether the address of a bundle's connection depends on placement. If the bundle gives its replicas no addresses, the
-/// connection uses that of the container's host.
+/// connection uses the address of the container's host.
 public final class BundleAddress {
     private static final String OF_HOST = "#uname";
 

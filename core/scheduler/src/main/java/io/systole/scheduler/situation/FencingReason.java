@@ -14,7 +14,7 @@ public sealed interface FencingReason {
         }
     }
 
-    /// Like [Failed], on a node that would be evacuated first if its watchdog left it more than a few seconds.
+    /// Like [Failed], but the node can't be evacuated first, because its SBD watchdog resets it within seconds.
     record FailedUnderWatchdog(Primitive resource) implements FencingReason {
         @Override
         public String words() {

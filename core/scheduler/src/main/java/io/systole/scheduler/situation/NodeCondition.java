@@ -43,7 +43,7 @@ public record NodeCondition(
     /// The part of the state that matters only for remote and guest nodes.
     ///
     /// @param seen                its state was reported
-    /// @param needsReset          it must be fenced by restarting the resource that contains it, or connects to it
+    /// @param needsReset          the node must be fenced by restarting its VM, container or connection resource
     /// @param recordedMaintenance the maintenance mode last reported to its executor
     public record Contact(
             boolean seen,
@@ -57,8 +57,8 @@ public record NodeCondition(
     }
 
     /// @param considerPriorityDelay the option `priority-fencing-delay` applies
-    /// @param evacuateUntil         the node is alive, and until then healthy resources may migrate away before it is
-    ///                              fenced
+    /// @param evacuateUntil         present if the node is alive and is evacuated first: until this time healthy resources may
+    ///                              migrate away
     public record FencingDemand(
             FencingReason reason, boolean considerPriorityDelay, Optional<Instant> evacuateUntil) {
         public FencingDemand(FencingReason reason, boolean considerPriorityDelay) {
@@ -111,7 +111,7 @@ public record NodeCondition(
 
     /// Returns the condition after the node has turned out to be unreachable.
     ///
-    /// @param reset whether the resource that contains it, or connects to it, must be restarted
+    /// @param reset whether the node's VM, container or connection resource must be restarted
     public NodeCondition lost(FencingDemand demand, boolean reset) {
         var lost = toBeFenced(isBeingEvacuated() ? demand : fencing.orElse(demand));
         return reset ? lost.toBeReset() : lost;

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Compares the current parameters of an operation with those it was run with, by the digests in its history entry.
 ///
-/// Digests are calculated once per node and operation. The first entry that is compared determines what the restart and
-/// secure digests cover.
+/// Digests are calculated once per node and operation. The restart digest covers the parameters whose change needs a restart, and
+/// the secure digest all except secrets. The first entry that is compared determines which parameters these are.
 public final class OperationDigests {
     /// The result of a comparison.
     public enum Comparison {

@@ -6,7 +6,8 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.Optional;
 
-/// An action that the status calls for, such as fencing or a stop for recovery, or one that it shows to be active already.
+/// An action that the status calls for, such as fencing or a stop for recovery. A need can also state that an action is
+/// unnecessary, or is already active.
 ///
 /// Needs are listed in the order in which the status is read. Their actions are created before all others.
 public sealed interface RecoveryNeed {

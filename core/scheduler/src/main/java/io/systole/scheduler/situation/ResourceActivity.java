@@ -18,7 +18,7 @@ import java.util.Set;
 /// A collective has the highest role of its children and all their nodes.
 ///
 /// @param role           current role
-/// @param requestedRole  the role it must have if history or configuration limit it; UNKNOWN: no limit
+/// @param requestedRole  the role to which its history or configuration limits it; UNKNOWN: no limit
 /// @param active         nodes where it is or may be active, in the order of reading
 /// @param knownOn        nodes where its state is known, so that no probe is needed
 /// @param managed        the cluster may act on it
@@ -57,8 +57,8 @@ public record ResourceActivity(
 
     /// The outcome of a change of the resource's parameters.
     ///
-    /// @param isKept   it kept running, and has not been started since
-    /// @param isMissed its host can't find it with the new ones
+    /// @param isKept   the resource kept running, and has not been started since
+    /// @param isMissed the agent can't find the resource with the new parameters
     public record Change(boolean isKept, boolean isMissed, Optional<InconclusiveChange> doubt) {}
 
     public record Pending(TaskName task, Node node) {}

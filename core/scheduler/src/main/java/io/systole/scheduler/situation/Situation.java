@@ -39,8 +39,8 @@ public interface Situation {
     /// Returns the state of the resource.
     ResourceActivity of(Resource resource);
 
-    /// Returns the active node that counts as the resource's location: during a half-finished migration the source; for a
-    /// resource that needn't wait for fencing the first clean node; otherwise the first.
+    /// Returns the active node that counts as the resource's location. During a half-finished migration that is the source. For a
+    /// resource that needn't wait for fencing, it is the first clean node. Otherwise it is the first active node.
     Optional<Node> currentNode(Resource resource);
 
     /// Like [#currentNode], but ignores a half-finished migration.
@@ -60,7 +60,8 @@ public interface Situation {
     /// Whether the node has any fail counts. Most nodes have none.
     boolean hasFailCounts(Node node);
 
-    /// Returns the fail count for the migration threshold: unexpired failures, including those of resources it contains.
+    /// Returns the fail count for the migration threshold: unexpired failures, including those of the resources that run inside
+    /// this one.
     int failCount(Primitive resource, Node node);
 
     /// Returns the number of unexpired failures of the resource itself.
@@ -84,7 +85,7 @@ public interface Situation {
     /// Returns the histories of one resource, by node in natural name order.
     List<OperationHistory> histories(Primitive resource);
 
-    /// Returns every primitive that has this id or is known to a node by it, in tree order.
+    /// Returns every primitive that has this id in the configuration or in a node's history, in tree order.
     List<Primitive> knownAs(String historyId);
 
     /// Returns the failed operations on online nodes, for display.

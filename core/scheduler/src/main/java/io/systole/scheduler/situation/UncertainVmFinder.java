@@ -137,7 +137,8 @@ public final class UncertainVmFinder {
                 .orElseGet(() -> ExitCode.text(entry.exitCode()).toLowerCase(Locale.ROOT));
     }
 
-    /// Keeps reporting a migration that outlives its agent as still copying, while the hosts are probed again.
+    /// Handles a timed-out `migrate_to` whose transfer may continue in libvirt. The VM is reported as still copying even while
+    /// the hosts are probed again.
     private Optional<UncertainVm> outlivingAgent() {
         var inventory = situation.inventory();
         return situation.failedOperations().stream()

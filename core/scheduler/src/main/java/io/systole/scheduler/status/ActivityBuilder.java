@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class ActivityBuilder {
     final Resource resource;
     final List<Node> active = new ArrayList<>(0);
+    /// The nodes with a leftover: the resource does not run there, but must still be stopped there.
     final List<Node> danglingSources = new ArrayList<>(0);
     final Set<Node> knownOn = new LinkedHashSet<>(2);
     private @Nullable ServiceHealthBuilder health;
@@ -45,10 +46,11 @@ final class ActivityBuilder {
     boolean missedAfterChange;
     Optional<InconclusiveChange> changeDoubt = Optional.empty();
 
-    /// Its `lrm_resource` names the resource that contained it.
+    /// The resource is no longer configured, and its history names the VM or container that contained it.
     boolean removedWithLauncher;
 
     Interval failureTimeout;
+    /// The migration whose `migrate_to` has succeeded, and whose `migrate_from` has no result yet.
     Optional<MigrationAttempt> halfDone = Optional.empty();
     MigrationStatus migrations = MigrationStates.NO_MIGRATION;
     UnfitHosts unfit = UnfitHosts.NONE;
@@ -56,6 +58,7 @@ final class ActivityBuilder {
     Optional<String> historyId = Optional.empty();
     Optional<Lock> lock = Optional.empty();
 
+    /// The node to which the resource seems to have migrated, if no arrival monitor has run there since.
     Optional<Node> uncheckedOn = Optional.empty();
 
     ActivityBuilder(Resource resource) {
@@ -74,8 +77,8 @@ final class ActivityBuilder {
         if (requestedRole == Role.UNKNOWN || requestedRole.above(wanted)) requestedRole = wanted;
     }
 
-    /// A part of an unmanaged group or clone can be stopped but never started, because its start waits for that of the whole. So
-    /// it is left alone as well, whatever its own options say, unless it is meant to stop.
+    /// Makes a member of an unmanaged group or clone unmanaged, whatever its own options say, unless the member is meant to stop.
+    /// Otherwise the member could be stopped but never started again, because its start waits for the start of its parent.
     void followUnmanagedParent() {
         if (requestedRole == Role.STOPPED) return;
         for (var at = resource.parent(); at.isPresent(); at = at.get().parent())

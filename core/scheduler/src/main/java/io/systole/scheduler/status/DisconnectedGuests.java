@@ -7,7 +7,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.List;
 
-/// Keeps guest nodes alive, under the policy `continuity`, whose connection is closed although nothing has failed.
+/// Keeps a guest node alive when its connection is closed although nothing has failed. Only the policy `continuity` does so.
 ///
 /// The connection to a guest node is closed before its VM migrates, and opened again on the target. If the transition
 /// is interrupted in between, Pacemaker considers the guest node lost and restarts the VM. Under `continuity` the guest
@@ -33,7 +33,7 @@ record DisconnectedGuests(SituationBuilder builder, MigrationStates migrations) 
                 && vm.active.stream().anyMatch(node -> builder.of(node).isClean());
     }
 
-    /// Call this after all histories have been read. Guests that can't be reached are left alone.
+    /// Makes the scheduler leave alone each guest node whose VM is in doubt. Call this after all histories have been read.
     void settle() {
         if (!areKept()) return;
         for (Node guest : builder.inventoryBuilder.nodes()) {
@@ -46,8 +46,8 @@ record DisconnectedGuests(SituationBuilder builder, MigrationStates migrations) 
         }
     }
 
-    /// The connection counts as open where the VM is assumed to run, and the guest node as joining, because it
-    /// exists but nothing may start there yet.
+    /// The connection counts as open on the host where the VM is assumed to run. The guest node counts as joining: it exists, but
+    /// nothing may start on it yet.
     private void leaveAlone(Node guest, Node host) {
         Primitive connection = guest.connection().orElseThrow();
         var activity = builder.of(connection);

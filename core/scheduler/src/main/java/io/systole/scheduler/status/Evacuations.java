@@ -12,11 +12,12 @@ import java.util.Optional;
 /// Decides whether resources may migrate away from a node before it is fenced. This concerns nodes that are alive and
 /// are fenced only because something failed on them. Under `pacemaker` all other resources go down with the node.
 ///
-/// Under `continuity` healthy resources may migrate away live for a limited time. The time starts with the first migration
-/// away from the node after the failure. Without one it hasn't started yet, because a failure that was left alone for long
+/// Under `continuity` healthy resources may migrate away live for a limited time. The time starts with the first migration away
+/// from the node after the failure. Before that migration the time does not run, because a failure that was left alone for long
 /// requires no haste. When the time is over, the node is fenced even if migrations are still in progress.
 ///
-/// Each attempt overwrites the record of the one before. So once a migration has failed, the time counts from the node's failure.
+/// Each migration attempt overwrites the record of the previous attempt, so the time of the first one may be lost. Once a
+/// migration has failed, the time therefore counts from the failure on the node.
 record Evacuations(SituationBuilder builder) {
     /// Returns the fencing demand for the node, with a deadline for the evacuation if one is allowed.
     ///

@@ -97,8 +97,8 @@ final class FailureCounts {
         return mayExpire && now() > count.lastFailure + timeout ? Count.NONE : count;
     }
 
-    /// Returns the count of unexpired failures, including those of the resources it contains. These are added without the limits
-    /// of scores (a quirk of Pacemaker).
+    /// Returns the count of unexpired failures, including those of the resources it contains. The sum is not capped at INFINITY
+    /// (a quirk of Pacemaker).
     Count withLaunched(Primitive resource, Node node) {
         var own = effective(resource, node, Optional.empty());
         if (resource.isBundled()) return own;
@@ -127,7 +127,8 @@ final class FailureCounts {
                 || !(name.contains("#migrate_to_") || name.contains("#migrate_from_"));
     }
 
-    /// A failure that blocks its resource never expires. That also holds for a failed migration that is not counted.
+    /// Whether the entry is a failed migration with `on-fail=block`. Like any failure that blocks its resource it never expires,
+    /// although `continuity` leaves it out of the fail count.
     boolean isBlockingMigration(Primitive resource, Node node, HistoryEntry entry) {
         return entry.task().isMigration()
                 && builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)

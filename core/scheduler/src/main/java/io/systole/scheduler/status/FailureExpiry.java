@@ -68,6 +68,7 @@ final class FailureExpiry {
         return connection.remoteNode().filter(node -> !builder.of(node).fenced).isPresent();
     }
 
+    /// Whether the entry is a failed start or monitor, and the resource's parameters have changed since.
     private boolean isCauseChanged(Primitive resource, Node node, HistoryEntry entry) {
         // The digest of an arrival monitor includes its level, so it never matches.
         if (!entry.isLastFailure() || isAlertOnlyArrivalMonitor(resource, entry)) return false;

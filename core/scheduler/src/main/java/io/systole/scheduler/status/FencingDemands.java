@@ -48,7 +48,7 @@ final class FencingDemands {
         activity.failToStop();
     }
 
-    /// Whether it is the remaining connection of a guest node whose container is no longer known.
+    /// Whether the connection belongs to a removed guest node, and the VM or container of that node is unknown.
     private boolean hasLostItsLauncher(Primitive connection) {
         return connection.isRemoved()
                 && builder.of(connection).removedWithLauncher

@@ -26,6 +26,7 @@ import java.util.Set;
 
 /// Reads one node's history of one resource: finds the resource, sorts and replays the entries, and handles failures.
 final class HistoryReader {
+    /// A probe that has not found the resource, perhaps only because it used changed parameters.
     private record Miss(Primitive resource, NodeConditionBuilder node, HistoryEntry probe) {}
 
     private final List<Miss> misses = new ArrayList<>();
@@ -131,7 +132,8 @@ final class HistoryReader {
         activity.missedAfterChange |= doubt.isPresent() || ChangeMonitor.isDenied(entries);
     }
 
-    /// @return the entries without the unconfirmed failure, and without monitors whose failed first run has left them pending
+    /// @return the entries without the unconfirmed failure, and without monitors that stay recorded as pending because their
+    /// first run failed
     private List<HistoryEntry> setAside(
             UnconfirmedFailure unconfirmed, NodeConditionBuilder node, List<HistoryEntry> entries) {
         builder.unconfirmedFailures.add(unconfirmed);
@@ -151,8 +153,8 @@ final class HistoryReader {
         return counted;
     }
 
-    /// Recovers the resources that no node has found with their changed parameters. They may still run with the former ones, so
-    /// they are stopped on each node that missed them. Call this when all else is known.
+    /// Recovers each resource that no node has found with its changed parameters. The resource may still run with the former
+    /// parameters, so it is stopped on each node whose probe has missed it. Call this when all else is known.
     void recoverMissed() {
         var lost =
                 misses.stream()
@@ -188,8 +190,9 @@ final class HistoryReader {
         }
     }
 
-    /// A monitor whose first run fails stays recorded as pending, and only the last failure is kept. Two such monitors of a
-    /// resource that is not recovered would be started in turn forever.
+    /// Whether a recurring monitor has failed since the last start. If so, pending monitors count as active. A monitor whose
+    /// first run fails stays recorded as pending, and the history keeps only the last failure. If two monitors failed like that
+    /// and the resource was not recovered, they would otherwise be restarted in turn forever.
     private boolean hasFailedAtOnce(OperationHistory history) {
         return builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES)
                 && history.sinceStart().stream()
@@ -212,8 +215,8 @@ final class HistoryReader {
         }
     }
 
-    /// Whether the resource has migrated here since the monitor ran, and the probe that found it has replaced the stop that had
-    /// ended this monitor.
+    /// Whether the monitor's entry dates from an earlier stay of the resource on this node. A stop ended that monitor. The
+    /// resource then migrated back, and the entry of a probe has replaced the entry of the stop.
     private boolean isFromFormerStay(HistoryEntry monitor, OperationHistory history) {
         return builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && history.entries().stream()

@@ -76,7 +76,7 @@ final class HistoryReplay {
         }
         if (ArrivalMonitor.isResult(entry) && isOnlyReported(entry)) {
             if (!expired) noteWithoutEvaluation(entry);
-            // It may have replaced the only entry that showed the resource here.
+            // The monitor may have replaced the only entry that showed the resource here.
             raiseToActive();
             if (migrations.cancelsFailures(entry)) forgetFailure();
             return;
@@ -115,8 +115,8 @@ final class HistoryReplay {
                 && !node.node.isPacemakerRemote();
     }
 
-    /// The result of the migration doesn't show where the resource runs; probes do. A failure on this node before the resource
-    /// left or came back no longer counts.
+    /// Notes an entry without deriving a role from it: after an uncertain migration only probes show where the resource runs. If
+    /// the resource has left this node or migrated to it, earlier failures on the node no longer count.
     private void noteWithoutEvaluation(HistoryEntry entry) {
         boolean left = entry.task().equals(Task.MIGRATE_TO) && entry.exitCode() == ExitCode.OK;
         if (left || entry.task().equals(Task.MIGRATE_FROM)) forgetFailure();

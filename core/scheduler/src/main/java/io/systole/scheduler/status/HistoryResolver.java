@@ -36,8 +36,8 @@ final class HistoryResolver {
         this.endpoints = endpoints;
     }
 
-    /// Returns the first resource in the tree that has this id or is known to history by it. Only instances of the same clone can
-    /// share such a name, so any of them will do.
+    /// Returns the first resource in the tree that has this id in the configuration or in a history. Only instances of the same
+    /// clone can share such a name, so any of them will do.
     Optional<Resource> find(String id) {
         var byId = builder.inventoryBuilder.resource(id);
         var known = byHistoryId.get(id);
@@ -48,7 +48,7 @@ final class HistoryResolver {
                 : byId;
     }
 
-    /// Returns every primitive that has this id or is known to history by it.
+    /// Returns every primitive that has this id in the configuration or in a history.
     List<Primitive> all(String id) {
         var found = new ArrayList<Primitive>(byHistoryId.getOrDefault(id, List.of()));
         for (Resource resource : builder.inventoryBuilder.resources(id)) {
@@ -134,7 +134,8 @@ final class HistoryResolver {
         if (!migrations.contains(migration)) migrations.add(migration);
     }
 
-    /// Returns the instance that the other end of a migration has already reported, unless it has turned out to be elsewhere.
+    /// Returns the instance that the other end of a migration has already reported, unless the instance is active on a third
+    /// node.
     private Optional<Primitive> migratingInstance(Clone clone, String base, Node here) {
         if (migrations.isEmpty()) return Optional.empty();
         return migrations.stream()
@@ -151,9 +152,9 @@ final class HistoryResolver {
         return false;
     }
 
-    /// Chooses an instance that is already on this node, otherwise the first that is on no node. If the node turns out to have
-    /// two of them, no unused instance is taken for the second. An instance that the other end of its migration has yet to report
-    /// is taken only if there is no other.
+    /// Chooses the clone instance for a history on this node. An instance that is already on the node comes first, then the first
+    /// instance that is on no node. A migrating instance is reserved for the other end of its migration, and so comes last.
+    /// Returns empty if the node already runs the resource in another instance; the caller then adds a new instance.
     private Optional<Primitive> choose(Clone clone, String base, NodeConditionBuilder node) {
         Optional<Primitive> candidate = Optional.empty();
         Optional<Primitive> expected = Optional.empty();
@@ -207,15 +208,15 @@ final class HistoryResolver {
         return Optional.empty();
     }
 
-    /// An instance that needn't wait for fencing must not be assigned to a lost node, unless there is one for every
-    /// node.
+    /// Whether the chosen instance may take this node's history. An instance that needn't wait for fencing must not be used for a
+    /// lost node, unless `clone-max` equals the number of nodes.
     private boolean mayTakePlace(Primitive chosen, Clone clone, NodeConditionBuilder node) {
         if (chosen.options().requires().needsFencing()) return true;
         if (node.isClean() || node.node.isGuest()) return true;
         return clone.copies().max() == builder.inventoryBuilder.nodes().size();
     }
 
-    /// Sets the containers of resources that are no longer configured, as far as both are known.
+    /// Links each removed resource to the VM or container that its history names, if both resources are known.
     void findLaunchers(NodeState state) {
         for (ResourceHistory history : state.resources()) {
             var container = history.attribute("container");

@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Reads the [HostFact]s from node attributes, and derives where a VM is reported running and which hosts are unfit for it. A
-/// fact counts only if its host is online and will not be fenced, and if it is about a libvirt or Xen VM that may run only once.
+/// fact counts only if its host is online and will not be fenced. It must also concern a libvirt or Xen VM that may run only
+/// once.
 final class HostFacts {
     private record Report(Node host, HostFact fact) {}
 
@@ -86,7 +87,8 @@ final class HostFacts {
                 bans);
     }
 
-    /// Only a definition that Systole manages has a current version, and is repaired without an operator.
+    /// Hosts are banned only for a definition that Systole manages. Only such a definition has a current version, and is repaired
+    /// without an operator.
     private StartBans startBans(Primitive vm) {
         Optional<String> disks = vm.meta(OutdatedDisk.ATTRIBUTE);
         boolean isManaged = vm.meta(DefinitionVersion.ATTRIBUTE).isPresent();
@@ -116,13 +118,14 @@ final class HostFacts {
                 .contains(vm.id());
     }
 
+    /// Whether the defect has proved harmless: the host on which the VM runs reports the same defect.
     private boolean runsWithout(Primitive vm, HostFact.Unfit lacking, List<Node> homes) {
         return lacking.defect().mayBeHarmless()
                 && homes.stream().anyMatch(home -> about(vm).contains(new Report(home, lacking)));
     }
 
-    /// Whether a fact may keep a VM on this host. It must not cause fencing, or a stop for a shutdown, so it doesn't delay a host
-    /// that is out of time.
+    /// Whether this host has time to keep a VM because of a host fact. It has none while it is evacuated before fencing, or after
+    /// its shutdown deadline. A fact must never lead to fencing, or to a stop for a shutdown.
     boolean canWait(Node host) {
         var condition = builder.of(host);
         if (condition.isBeingEvacuated()) return false;

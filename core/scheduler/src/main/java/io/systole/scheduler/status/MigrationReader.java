@@ -17,7 +17,8 @@ import java.util.Optional;
 /// Determines by Pacemaker's rules where a resource is active, from the `migrate_to` and `migrate_from` entries on both ends of a
 /// live migration. [HistoryReplay] calls it for the entries that [ProbedMigrations] does not evaluate.
 ///
-/// Ignores entries that don't name both nodes, or that name another node than the one that recorded them.
+/// Ignores entries that don't name both nodes, or that were recorded on the wrong node, such as a `migrate_to` on a node other
+/// than its source.
 final class MigrationReader {
     private final SituationBuilder builder;
     private final Primitive resource;
@@ -26,8 +27,9 @@ final class MigrationReader {
     private final OperationHistories status;
     private final ActivityRecorder recorder;
 
-    /// Whether the halves of a migration are matched by age. A node keeps only its last `migrate_from`, and Pacemaker pairs that
-    /// with any `migrate_to` by the same route. It also regards a stop as done as soon as it has begun.
+    /// Whether a `migrate_from` is paired with a `migrate_to` only if it is not older, and a pending stop is ignored. Pacemaker
+    /// does neither. It pairs a node's last `migrate_from` with any `migrate_to` between the same nodes, and it regards a stop as
+    /// done as soon as the stop has begun.
     private final boolean comparesAges;
 
     MigrationReader(
@@ -44,7 +46,8 @@ final class MigrationReader {
         this.recorder = new ActivityRecorder(builder);
     }
 
-    /// Pacemaker searches for an instance by its own name, so it finds nothing for anonymous instances.
+    /// Returns the name to look up in the histories. Pacemaker uses the instance's own id, such as `db:0`, and so finds nothing
+    /// for anonymous instances.
     private String name() {
         return builder.inventoryBuilder.policy().has(Behavior.MATCH_MIGRATION_HALVES)
                 ? activity.name()

@@ -27,11 +27,11 @@ import java.util.Optional;
 ///
 /// | finding | state |
 /// |---|---|
-/// | a hypervisor runs it, and neither the histories nor the rows below explain that ([StrayGuests]) | `Stray` |
-/// | the evidence about a failed migration has a gap | `Uncertain`, `AwaitingArrival`, `StillCopying` or `Unseen` |
-/// | an election may have erased a pending `migrate_to` | `PossiblyCopying` |
+/// | a hypervisor runs the VM, and neither the histories nor the rows below explain that ([StrayGuests]) | `Stray` |
+/// | evidence about a failed migration is still missing | `Uncertain`, `AwaitingArrival`, `StillCopying` or `Unseen` |
+/// | a DC election may have erased a pending `migrate_to` | `PossiblyCopying` |
 /// | `migrate_to` has succeeded, and `migrate_from` has no result | `AwaitingArrival` |
-/// | it is not active on exactly one node | `None` |
+/// | the resource is not active on exactly one node | `None` |
 /// | `migrate_to` is pending | `Copying` |
 /// | a stop is due on another node | `Arrived` |
 /// | `migration-attempts` have failed | `GivenUp` |
@@ -189,7 +189,7 @@ final class MigrationStates {
                 attempt.source(), attempt.target(), attempt.since());
     }
 
-    /// A doubt counts as long as one of the nodes in question is not about to be fenced.
+    /// Whether the doubt still counts: at least one node on which the resource may run is online and will not be fenced.
     private boolean isOpen(MigrationState state) {
         return state instanceof MigrationState.Unseen unseen
                 ? isClean(unseen.target())
@@ -204,7 +204,8 @@ final class MigrationStates {
         suspectCopy(conclusion).ifPresent(activity.danglingSources::addFirst);
     }
 
-    /// The source will be fenced, so it can't be probed.
+    /// Returns the target if its possibly incomplete domain must be stopped, because the source will be fenced and can't be
+    /// probed.
     private Optional<Node> suspectCopy(MigrationConclusion conclusion) {
         return conclusion
                 .suspectCopy()
@@ -212,8 +213,8 @@ final class MigrationStates {
                 .filter(_ -> conclusion.likelyNode().filter(this::isClean).isEmpty());
     }
 
-    /// One end of a half-finished migration turned out to need fencing while histories were being read. The other
-    /// end is probed, unless it has already reported.
+    /// Handles a half-finished migration of which one end turned out to need fencing while the histories were read. The other end
+    /// is probed, unless it has already reported.
     private Optional<MigrationState> afterLoss(Primitive resource) {
         var activity = builder.of(resource);
         if (activity.halfDone.isEmpty() || activity.failed) return Optional.empty();
@@ -238,7 +239,7 @@ final class MigrationStates {
         new ActivityRecorder(builder).add(resource, builder.of(node), false);
     }
 
-    /// Stops a resource that must stop anyway wherever it may run, so no node needs to be probed.
+    /// Requests a stop on every node where the resource may run. The resource must stop anyway, so no node needs to be probed.
     private static void stopWherever(ActivityBuilder activity, MigrationState doubt) {
         for (Node node : doubt.possibleNodes())
             if (!activity.active.contains(node) && !activity.danglingSources.contains(node))
@@ -306,8 +307,8 @@ final class MigrationStates {
         return Optional.empty();
     }
 
-    /// A VM without a monitor seems to have a hidden operation after every rewrite of its history. It is in doubt only if it
-    /// would be stopped somewhere.
+    /// Whether a possible hidden operation puts the VM in doubt. A VM without a recurring monitor seems to have one after every
+    /// rewrite of its history. So such a VM is in doubt only if it would be stopped on some node.
     private boolean isWorthAProbe(Primitive resource) {
         var activity = builder.of(resource);
         return activity.failed

@@ -7,7 +7,7 @@ import io.systole.model.ExitCode;
 /// The interpreted result of a history entry: its exit code compared with the expected one.
 ///
 /// @param observed what the exit code shows about the resource, whatever the operation was
-/// @param degraded it works, but may fail soon
+/// @param degraded the resource works, but may fail soon
 /// @param denied   the agent can't run the operation on this node at all
 record OperationResult(
         ExecutionStatus status,
@@ -47,8 +47,8 @@ record OperationResult(
         };
     }
 
-    /// A probe that fails because the agent, or its configuration, doesn't exist on the node shows that the resource
-    /// doesn't run there.
+    /// Whether a probe has failed because the agent, or its configuration, doesn't exist on the node. Such a failure is *masked*:
+    /// it only shows that the resource doesn't run there.
     static boolean isMaskedProbe(HistoryEntry entry) {
         return entry.isProbe()
                 && (entry.exitCode() == ExitCode.NOT_INSTALLED

@@ -32,10 +32,10 @@ import java.util.Optional;
 /// Corrects the state that a node's history gives a resource after a failed or half-finished live migration, using the probe
 /// results of both ends. [MigrationStates] then derives the migration's state.
 ///
-/// In Pacemaker a failed migration is a failure of the resource, which is then stopped on both nodes: the histories are used
-/// as they are. Under `continuity` it is no failure: both ends are probed for the resource, and it stays where it runs. A
-/// half-finished migration is finished, and the remains of a completed one are cleaned up, before anything else is done to
-/// the resource.
+/// In Pacemaker a failed migration is a failure of the resource, which is then stopped on both nodes: the histories are used as
+/// they are. Under `continuity` a failed migration is no failure of the resource: source and target are probed, and the resource
+/// stays where it runs. A half-finished migration is finished, and the remains of a completed one are cleaned up, before anything
+/// else is done to the resource.
 final class ProbedMigrations {
     private final boolean isEnabled;
     private final SituationBuilder builder;
@@ -63,7 +63,8 @@ final class ProbedMigrations {
         return condition.online ? NodeReachability.REACHABLE : NodeReachability.DOWN;
     }
 
-    /// Call this before histories are read, because what is concluded from them depends on which nodes are lost.
+    /// Requests fencing for each source or target of an uncertain migration that has left the cluster while the resource may have
+    /// run on it. Call this before histories are read, because their interpretation depends on which nodes are lost.
     void fenceVanishedEnds(Primitive resource, FencingDemands fencing) {
         if (!builder.inventoryBuilder.options().fencingEnabled()
                 || !resource.isUnique()
@@ -156,9 +157,9 @@ final class ProbedMigrations {
                 || uncertainMigrations.of(subject, resource).flatMap(it -> it.at(node)).isPresent();
     }
 
-    /// Whether a probe has found the resource running without problems, or it has migrated away. This cancels earlier failures.
-    /// The start that cancelled them may no longer be recorded: the probe's result replaces it, and a rewrite of the history
-    /// drops it.
+    /// Whether a probe has found the resource running without problems, or it has migrated away. Either result cancels earlier
+    /// failures. Normally the start after those failures does that, but its entry may be gone: a probe's result replaces the
+    /// entry, and a rewrite of the history drops it.
     boolean cancelsFailures(HistoryEntry entry) {
         return isEnabled
                 && (entry.isProbe() || entry.task().equals(Task.MIGRATE_TO))
@@ -173,8 +174,8 @@ final class ProbedMigrations {
         var place = outcome(resource, node.node).flatMap(it -> it.at(node.node));
         var activity = builder.of(resource);
         if (place.isEmpty()) {
-            // With on-fail=ignore a failed stop counts as done. Another would fail again,
-            // without end.
+            // With on-fail=ignore a failed stop counts as done. A further stop would fail again,
+            // and so on forever.
             boolean isIgnored =
                     activity.failureIgnored
                             && found == OnFail.IGNORE

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ServiceHealthBuilder {
 
     private final Primitive resource;
+    /// The latest failed `migration-check` in the histories.
     private Optional<FailedCheck> recorded = Optional.empty();
     private Optional<ServiceWait> serviceWait = Optional.empty();
 
@@ -29,7 +30,8 @@ final class ServiceHealthBuilder {
         this.resource = resource;
     }
 
-    /// A failure counts only as the host's latest operation: a later probe may have replaced a start.
+    /// Reads one host's history. A failed `migration-check` counts only if it is the host's latest one-time operation, because a
+    /// later probe may have replaced the entry of a start.
     void read(NodeName host, List<HistoryEntry> entries, Element document) {
         @Nullable HistoryEntry latest = null;
         for (HistoryEntry entry : entries) {

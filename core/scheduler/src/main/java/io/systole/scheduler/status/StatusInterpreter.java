@@ -21,8 +21,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/// Runs the steps that read a CIB's status section, in this order: the states of cluster nodes; the histories of all nodes, those
-/// of remote and guest nodes as soon as their hosts' histories show that they are up; finally the steps that need all histories.
+/// Runs the steps that read a CIB's status section, in this order. First come the states of cluster nodes. Then come the
+/// histories of all nodes; a remote or guest node is read as soon as the history of its host shows that it is up. Last come the
+/// steps that need all histories.
 final class StatusInterpreter {
     private final InventoryBuilder inventoryBuilder;
     private final SituationBuilder builder;

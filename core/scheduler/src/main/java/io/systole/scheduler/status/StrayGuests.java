@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// Finds stray guests: compares the histories of a VM with the hypervisors' reports, and corrects where the VM counts as running.
 record StrayGuests(SituationBuilder builder, OperationHistories status, HostFacts facts) {
 
-    /// @param host where it counts as running
+    /// @param host where the VM counts as running
     record Finding(Node host, List<RunningReport> reports, List<Node> toProbe) {}
 
     /// Returns empty if the histories explain all reports, or will do so when a migration or its probes have ended.
@@ -53,7 +53,8 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
         return Optional.of(finding);
     }
 
-    /// If a probe finds a second copy, both are restarted. So the hosts on which the VM has failed must first report it absent.
+    /// Returns the hosts to probe next. If a probe finds the VM on a second host, the VM is stopped on both and restarted. So the
+    /// stray guest's host is probed only after the hosts on which the VM has failed have reported it absent.
     private List<Node> toProbe(Primitive vm, RunningReport stray) {
         var activity = builder.of(vm);
         var others = activity.active.stream().filter(it -> it != stray.host()).toList();
@@ -75,7 +76,8 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
                 : known.decidesNode() && known.state().route().isPresent();
     }
 
-    /// A failure may date from when the agent could not find the guest.
+    /// Whether the histories already show the VM on the reporting host. A failed VM must also have been probed since the report,
+    /// because the failure may date from a time when the agent could not find the guest.
     private boolean isExplained(Primitive vm, RunningReport report, List<Node> recorded) {
         return !report.fact().isHidden()
                 && recorded.contains(report.host())
