@@ -403,8 +403,8 @@ final class AssignmentBuilder implements PromotionBuilder {
         return mustBeDemoted ? Role.UNPROMOTED : next;
     }
 
-    /// Role choice changes the priority of instances for its own use, so they get the clone's again. Members of
-    /// instances keep what they gained.
+    /// Returns the priority for the result. The choice of roles has changed the priorities of a promotable clone's instances for
+    /// its own use, so they get the clone's priority again. The members of a cloned group keep their changed priorities.
     private int finalPriority(Resource resource) {
         return resource.parent().orElse(null) instanceof Clone clone && clone.isPromotable()
                 ? clone.priority()

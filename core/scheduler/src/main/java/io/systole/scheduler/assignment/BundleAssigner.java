@@ -19,7 +19,7 @@ import java.util.Optional;
 /// Places a bundle: first the containers, like the instances of a clone, then the address, the connection and the inner
 /// resource of each replica.
 ///
-/// If it is called again, it does all of this again, but the parts stay where they are.
+/// A second call for the same bundle repeats these steps, but the parts stay where they are.
 final class BundleAssigner {
     private final AssignmentContext context;
     private final AssignmentBuilder builder;
@@ -38,7 +38,7 @@ final class BundleAssigner {
         for (Bundle.Replica replica : bundle.replicas()) containers.add(replica.container());
         containers = MergeSort.sorted(containers, context.instanceOrder());
         instances.assign(bundle, containers, containers.size(), bundle.perHost());
-        // Mark the inner clone as being assigned, so that its instances can be placed before it.
+        // Mark the inner clone as being assigned, so that its instances can be placed first.
         bundle.inner().ifPresent(builder::begin);
         for (Bundle.Replica replica : bundle.replicas()) assignParts(replica, wanted, mode);
         bundle.inner().ifPresent(builder::end);

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /// Spreads the instances of a clone, or the containers of a bundle, over the nodes.
 ///
-/// Healthy instances get their current node again first, to avoid needless moves; then the rest are placed. The
-/// parent's scores say which nodes are allowed, its counters how many instances each node has got so far.
+/// Healthy instances get their current node again first, to avoid needless moves; then the rest are placed. The parent is the
+/// clone or bundle. Its score table says which nodes are allowed, and counts the instances that each node has got so far.
 final class InstanceAssigner {
     private final AssignmentContext context;
     private final AssignmentBuilder builder;
@@ -94,8 +94,9 @@ final class InstanceAssigner {
 
     /// Tries to place an instance on its current node.
     ///
-    /// If the instance prefers another node, a place there is reserved for other instances and the attempt is repeated,
-    /// up to the budget. In the end that node is full, and the instance is banned from it.
+    /// If the instance gets another node instead, that place is reserved for other instances and the attempt is repeated, at most
+    /// `budget` times. Once the preferred node is full of reservations, the instance is banned from it, and may get its current
+    /// node.
     private boolean keep(
             Resource instance, Node current, Resource parent, Limits limits, int budget) {
         if (!builder.isOpen(current, builder.scores(instance))) return false;

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 /// Keeps a resource on its node if a move would stop a healthy service and only a preference calls for it: an emptier node, or a
 /// [plain location][Location#isStanding] of any score. Applies under `continuity`, unless `on-preference=relocate` is set.
 ///
-/// No score is changed, and only open nodes are chosen, so every ban keeps its effect.
+/// No score is changed, and only nodes that the scores allow are chosen, so every ban keeps its effect.
 final class PreferenceOnlyMoves {
     private final AssignmentContext context;
     private final AssignmentBuilder builder;
@@ -76,7 +76,8 @@ final class PreferenceOnlyMoves {
         return home;
     }
 
-    /// Whether the promoted instance keeps its role against a rival with a higher score, to spare a service that runs with it.
+    /// Whether the promoted instance keeps its role although the rival instance has a higher score. It does so to avoid the stop
+    /// of a service that must run with the promoted role.
     boolean keepsRole(Resource promoted, Resource rival) {
         Node home = builder.location(promoted).orElseThrow();
         Node target = builder.location(rival).orElseThrow();
@@ -120,8 +121,8 @@ final class PreferenceOnlyMoves {
         return together;
     }
 
-    /// Returns a service that would have to leave the node if these resources came: it must not run with them, or they would take
-    /// its room.
+    /// Returns a service that would have to leave the node if the resources `together` moved there: either because of a negative
+    /// colocation, or because they would take the service's room.
     private Optional<Primitive> drivenAway(Set<Primitive> together, Node node) {
         var rival =
                 together.stream()
@@ -172,8 +173,8 @@ final class PreferenceOnlyMoves {
                 .sum();
     }
 
-    /// Returns the part of a node's score that comes from primaries, holds and failures. An address may follow a database by a
-    /// finite score.
+    /// Returns the part of a node's score that comes from colocations with primaries, from holds and from failures. Finite
+    /// colocations count, too: an IP address may follow a database by a finite score.
     private static long nonPreferencePoints(NodeScores scores, Node node) {
         return scores.contributions(node).stream()
                 .filter(it ->
@@ -203,6 +204,7 @@ final class PreferenceOnlyMoves {
                         : !activity.knownOn().contains(node));
     }
 
+    /// Whether the primitive belongs to no clone and no bundle.
     private static boolean isSingle(Primitive primitive) {
         return !(primitive.top() instanceof Clone) && !primitive.isBundled();
     }

@@ -25,8 +25,9 @@ import java.util.Optional;
 
 /// Places one primitive: applies its colocations, then takes the best node.
 ///
-/// Mandatory colocations come before optional ones, and those with primaries before those with dependents. A primary is
-/// placed before its dependents, on demand; this, not the list of resources, decides when a resource is placed.
+/// Mandatory colocations come before optional ones. Within each kind, colocations with the resource's primaries come before those
+/// with its dependents. A primary that is not placed yet is placed on demand, so a resource may be placed before its turn in the
+/// list of resources.
 final class PrimitiveAssigner {
     private final AssignmentContext context;
     private final AssignmentBuilder builder;
@@ -152,8 +153,8 @@ final class PrimitiveAssigner {
                         });
     }
 
-    /// A VM that has to stay on a node where nothing new may start still needs the connection to the guest node inside
-    /// it.
+    /// Returns the node for a guest node's connection that got none by its scores: the node on which the guest's VM stays. The VM
+    /// needs the connection even if nothing new may start on that node.
     private Optional<Node> hostOfVm(Primitive connection) {
         boolean mayBeOpened =
                 context.inventory.policy().has(Behavior.KEEP_GUEST_NODES)
@@ -173,8 +174,8 @@ final class PrimitiveAssigner {
                 .filter(node -> builder.of(node).isClean());
     }
 
-    /// Whether the resource has no node only because a target is avoided for a while. Then it stays where it is until
-    /// that target may be tried again.
+    /// Whether the resource has no node only because a target is in backoff after a failed migration. Then the resource stays
+    /// where it is until that target may be tried again.
     private boolean isOnlyWaiting(Primitive primitive) {
         var activity = context.situation.of(primitive);
         return !activity.migrations().avoided().isEmpty()
@@ -208,8 +209,9 @@ final class PrimitiveAssigner {
                 && (builder.isUsable(node) || node.isGuest());
     }
 
-    /// Avoids hosts that have reported that they can't run the resource, or a VM that must run with it, as long as there is
-    /// another. A resource that already runs there stays.
+    /// Returns `best`, or a better choice if `best` is unfit. A host is unfit if it has reported that it can't run the resource,
+    /// or a VM that must run with the resource. An unfit host is kept if there is no other, or if the resource already runs on
+    /// it.
     private Node preferFit(Primitive primitive, Node best) {
         if (!context.hasUnfitHosts || !primitive.isUnique()) return best;
         var activity = context.situation.of(primitive);

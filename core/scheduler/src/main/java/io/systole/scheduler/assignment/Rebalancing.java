@@ -38,7 +38,7 @@ final class Rebalancing {
                 && !drawsServiceAlong(resource, from);
     }
 
-    /// Whether a resource on the node would have to leave for this one, which would change the balance again.
+    /// Whether the move would force another resource off the node, which would change the balance again.
     private boolean displaces(Primitive resource, Node node) {
         return resource.lineage().stream()
                 .flatMap(it -> constraints.withThis(it).stream())
@@ -56,8 +56,8 @@ final class Rebalancing {
                 .anyMatch(it -> !it.isMigratable() && situation.of(it).active().contains(node));
     }
 
-    /// Whether the new balance lasts: the nodes must differ by more than the resource weighs. Otherwise the move would just
-    /// reverse the difference, and the resource could move back and forth forever.
+    /// Whether the new balance lasts: the loads of the two nodes must differ by more than the resource's own load. Otherwise the
+    /// move would just reverse the difference, and the resource could move back and forth forever.
     private boolean lasts(Primitive resource, Node from, Node to) {
         var need = Utilization.read(resource.utilization());
         if (inventory.options().placement() != PlacementStrategy.BALANCED || need.isEmpty())

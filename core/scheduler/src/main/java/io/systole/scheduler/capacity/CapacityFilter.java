@@ -15,15 +15,16 @@ import java.util.function.Function;
 
 /// Finds the nodes that have too little free capacity for a resource.
 ///
-/// If some node has room for all resources that must run together, every node without that room is too small. Otherwise
-/// only nodes without room for the resource alone are, and the most capable node is recommended.
+/// If some node has room for the resource and all that must run with it, every node without that much room is too small.
+/// Otherwise a node is too small only if it lacks room for the resource alone, and the node with the most free capacity is
+/// recommended.
 ///
-/// @param tooSmall open nodes to be banned
-/// @param recommended the most capable node, if no node has room for all
+/// @param tooSmall the nodes to ban, among those that the scores still allow
+/// @param recommended the node with the most free capacity, if no node has room for all
 public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
     public static final CapacityFilter NO_LIMIT = new CapacityFilter(List.of(), Optional.empty());
 
-    /// Returns the capacity that the unassigned resources of a set need, which must run together.
+    /// Returns the capacity that a set of colocated resources still needs. Resources that are placed already don't count.
     ///
     /// @param needs returns the utilization of a primitive
     public static Utilization need(

@@ -60,7 +60,7 @@ final class CapacityNeed {
         return sum;
     }
 
-    /// Counts one instance, because only one runs on the node, or none if the set contains instances itself.
+    /// Counts one instance, because only one runs on the node. Counts none if the set already contains an instance of the clone.
     private Utilization ofClone(Clone clone) {
         boolean found = false;
         for (Resource instance : placements.children(clone)) {

@@ -238,8 +238,8 @@ public final class ColocationScores {
             return gained;
         }
 
-        /// Only instances with the primary's role count. A mandatory colocation adds to each of their nodes the score
-        /// that the instance had there.
+        /// Applies a colocation with one role of a promotable clone; only the instances with that role count. If the colocation
+        /// is mandatory, the dependent gets, for the node of each such instance, the score that the instance had there.
         private void towardsRole(Clone clone) {
             Map<Node, Score> homes = new LinkedHashMap<>();
             scores = scores.copy();

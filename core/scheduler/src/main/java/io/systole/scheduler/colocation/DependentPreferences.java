@@ -11,8 +11,8 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.Placements;
 
-/// Adds the node preferences of colocated resources to a resource's scores. The weaker the colocations between them,
-/// the weaker the preferences.
+/// Adds the node preferences of colocated resources to the scores of one resource, the target. The weaker the colocations on the
+/// path to the target, the less a preference counts.
 ///
 /// A node that can't be used counts as banned by the dependent.
 public final class DependentPreferences {
@@ -64,7 +64,7 @@ public final class DependentPreferences {
         return walk.add(colocation.dependent(), colocation, scores, 1, ifNoNodeLeft);
     }
 
-    /// Returns the resource's scores plus the preferences of all its primaries. They serve only to sort resources.
+    /// Returns the resource's scores plus the preferences of all its primaries. The result serves only to sort resources.
     public NodeScores forSorting(Resource resource) {
         NodeScores scores = context.placements().scores(resource);
         if (!(resource instanceof Group group)) return withPrimaries(resource, resource, scores);

@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
-/// Finds the instance of another clone or bundle that belongs to a given instance: the one on its node.
+/// Pairs the instances of two colocated clones or bundles: for an instance of the dependent, finds the primary's instance on the
+/// same node.
 final class MatchingInstances {
     private final Placements placements;
     private final SamePlace places;

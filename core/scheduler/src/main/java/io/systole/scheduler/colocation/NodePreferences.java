@@ -34,15 +34,15 @@ final class NodePreferences {
 
     /// @param target the resource that gets the preferences
     /// @param scores the target's scores; only their nodes count
-    /// @param factor the share of a preference that the colocations on the path leave
+    /// @param factor the fraction of a preference that remains after the colocations on the path have weakened it
     List<Preference> of(
             Resource source, Colocation via, Resource target, NodeScores scores, float factor) {
         var weakened = new ArrayList<Preference>();
         boolean displacesPrimary = factor < 0 && mayDisplacePrimary(via);
         int stickiness = via.primary().options().stickiness();
         for (Preference full : atFullStrength(source, via, target, scores)) {
-            // If the target must avoid a resource, the nodes which that resource avoids don't
-            // become preferred, unless the dependent has no choice.
+            // If web must avoid db, and db avoids node1, that does not make web prefer node1,
+            // unless the dependent has no choice.
             boolean ignored =
                     factor < 0
                             && full.score().isNegative()
@@ -83,7 +83,8 @@ final class NodePreferences {
         return best;
     }
 
-    /// A dependent that must avoid its primary may drive it away if it has only one node itself.
+    /// Whether the dependent of a negative colocation may drive its primary away. It may if only one node is possible for the
+    /// dependent.
     private boolean mayDisplacePrimary(Colocation via) {
         if (!influence.affectsPrimary(via)) return false;
         NodeScores scores = placements.scores(via.dependent());
@@ -92,8 +93,8 @@ final class NodePreferences {
         return possible == 1;
     }
 
-    /// Of a group's members, only the first got the scores of the group's locations. They are added for another member
-    /// that has a colocation of its own.
+    /// Returns the source's scores. A group's locations were applied only to its first member. So they are added here if the
+    /// source is a later member with a colocation of its own.
     private NodeScores scoresOf(Resource source, Colocation via) {
         NodeScores own = placements.scores(source);
         boolean explicit = source == via.dependent() && via.explicit();

@@ -80,7 +80,7 @@ public final class PreferencePropagation {
     }
 
     /// @param source the resource in the colocation whose preferences are added
-    /// @param factor the share of a preference that the earlier colocations on the path leave
+    /// @param factor the fraction of a preference that remains after the earlier colocations on the path
     NodeScores add(
             Resource source,
             Colocation colocation,
@@ -145,7 +145,8 @@ public final class PreferencePropagation {
         return direction == Direction.TO_DEPENDENTS ? colocation.dependent() : colocation.primary();
     }
 
-    /// A group is represented by its first member. Empty if it has none.
+    /// Returns the resource and, for a group, also the first member, which represents the group. Empty for a group without
+    /// members.
     private static List<Resource> withFirstMembers(Resource resource) {
         if (!(resource instanceof Group)) return List.of(resource);
         var found = new ArrayList<Resource>();

@@ -8,8 +8,8 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Placements;
 import java.util.Optional;
 
-/// Decides whether two nodes are the same place for a colocation: they are if they have the same value of its node
-/// attribute, by default the name. Two nodes without the attribute are the same place, too.
+/// Decides whether two nodes count as the same place for a colocation. They do if they have the same value of the colocation's
+/// node attribute, by default the node name. Two nodes without the attribute are the same place, too.
 ///
 /// For some resources, a guest node has the attributes of the host it will run on.
 public final class SamePlace {
@@ -55,7 +55,7 @@ public final class SamePlace {
                 .isPresent();
     }
 
-    /// The node of the guest's launcher, once that is placed.
+    /// Returns the node of the VM or container that runs the guest node; empty until that resource is placed.
     Optional<Node> hostOf(Node guest) {
         Optional<Primitive> launcher = guest.launcher();
         return launcher.isEmpty() ? Optional.empty() : placements.node(launcher.get());

@@ -5,7 +5,8 @@ package io.systole.scheduler.colocation;
 /// Among resources that are all colocated with each other there are exponentially many paths. Pacemaker follows all of
 /// them, for hours if need be; Systole stops and warns.
 final class StepBudget {
-    /// The steps for all walks of a plan together, which take some seconds.
+    /// The steps that all walks of a plan share; using them up takes some seconds. A walk is one [PreferencePropagation], and a
+    /// step follows one colocation.
     private static final int SHARED = 1_000_000;
 
     /// The steps that each walk gets, even if the shared ones are used up.

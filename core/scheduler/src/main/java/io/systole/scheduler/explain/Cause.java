@@ -21,7 +21,7 @@ public record Cause(Reason reason, List<Cause> because) {
     /// One sentence of the tree, for display.
     ///
     /// @param depth 0 for a cause of the decision itself
-    /// @param isLink whether it only connects the line above with those below
+    /// @param isLink whether this line only connects the line above with the lines below
     public record Line(int depth, String sentence, boolean isLink) {}
 
     /// Returns this cause and all beneath it, each before its own causes.
@@ -79,7 +79,8 @@ public record Cause(Reason reason, List<Cause> because) {
         });
     }
 
-    /// Drops the preferences that follow a reason which excludes the node, except those that no request can outweigh.
+    /// Drops an `Outweighed` cause if an earlier cause already excludes the node. It is kept if the other node's score is
+    /// INFINITY, which no request can outweigh.
     private static List<Cause> withoutMootScores(List<Cause> causes) {
         return causes.stream()
                 .filter(cause ->
@@ -112,7 +113,8 @@ public record Cause(Reason reason, List<Cause> because) {
                 .toList();
     }
 
-    /// Whether this only reports the score that a request or a failed migration has caused. Then these are shown instead.
+    /// Whether this cause only reports a score that comes from a request or a failed migration. Then the request or migration is
+    /// shown instead of the score.
     private boolean isOnlyPoints() {
         boolean isScore =
                 reason instanceof Reason.Banned

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Shortens a long chain of causes for display by dropping its middle. The beginning says what decided, and the ends say what an
-/// operator can change.
+/// Shortens a long tree of causes for display by dropping its middle. The first line says what decided, and the leaves say what
+/// an operator can change.
 public final class CauseOutline {
     private static final int MAX_LINES = 5;
 
     private CauseOutline() {}
 
-    /// Returns at most five lines for each cause of the decision itself, and at most five such causes.
+    /// Returns at most five top-level causes, with at most five lines each.
     public static List<Line> ofEach(List<Line> lines) {
         var causes = new ArrayList<List<Line>>();
         for (Line line : lines) {

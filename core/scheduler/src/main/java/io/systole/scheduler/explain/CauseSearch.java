@@ -35,7 +35,8 @@ import java.util.function.Supplier;
 /// Builds the tree of [Cause]s for what a plan does to a resource, or leaves undone, by following the causes from resource to
 /// resource. This is the core of `systole why` and `why-not`.
 ///
-/// Use a new instance for each answer. It runs no query twice, so the tree has no cycle.
+/// Each step of the search is a query about one resource, such as why it is kept off a node. No query runs twice, so the tree has
+/// no cycle. Use a new instance for each answer.
 final class CauseSearch {
     /// The maximum length of a chain of causes. The last link names the resource to ask about next.
     private static final int MAX_DEPTH = 60;
@@ -165,7 +166,8 @@ final class CauseSearch {
         return runQuery(Topic.ROLE, instance, node, () -> roles.of(instance, clone, node.get()));
     }
 
-    /// Explains why the node can't run resources. A remote node is down for the reasons of its connection.
+    /// Explains why the node can't run resources. For a remote node that is down, the causes are those of its connection
+    /// resource.
     List<Cause> unfit(Node node) {
         var condition = assignment.of(node);
         var connection =
@@ -191,7 +193,7 @@ final class CauseSearch {
         return List.of(kept(hold, why));
     }
 
-    /// Explains how the state of its migration decides the resource's node; empty if it does not.
+    /// Explains how the state of the resource's migration decides its node; empty if that state decides nothing.
     List<Cause> required(Primitive primitive) {
         var activity = situation.of(primitive);
         var reason = new HoldReason.Migration(activity.migration());
@@ -299,8 +301,8 @@ final class CauseSearch {
                 : decisiveFirst(ofActions(primitive, outcome, found), outcome);
     }
 
-    /// Removes or demotes the causes that don't decide an interruption: the choice of the next node, and a migration that has
-    /// only failed.
+    /// Puts the causes that decide an interruption first. The choice of the next node is removed if the resource is active twice,
+    /// and a failed migration goes last if another resource is responsible.
     private static List<Cause> decisiveFirst(List<Cause> causes, Outcome outcome) {
         if (!outcome.disturbed()) return causes;
         if (causes.stream()
@@ -315,7 +317,8 @@ final class CauseSearch {
         return causes;
     }
 
-    /// Whether a failed migration helps to explain the outcome. After its backoff it explains only the next attempt.
+    /// Whether a failed migration helps to explain the outcome. Once the backoff is over, the failure explains only the next
+    /// attempt.
     private static boolean matters(AvoidedTarget failed, Outcome outcome) {
         return !outcome.before().contains(failed.target().name())
                 && !failed.hasMigratedSince()
@@ -344,7 +347,7 @@ final class CauseSearch {
                     found.isEmpty()
                             || outcome.isStuck()
                             || (!outcome.healthy() && assignment.node(primitive).isPresent());
-            // Placement has explained what leaves it without a node.
+            // If the resource has no node, placement() has already explained that.
             for (Cause other : others(primitive, isUnexplained))
                 if (isUnexplained
                         || outcome.healthy()
@@ -366,12 +369,12 @@ final class CauseSearch {
         return found;
     }
 
-    /// Explains why the resource leaves its node, and why it has no other.
+    /// Explains why the resource leaves its node and, if it gets no other node, why not.
     private List<Cause> placement(Primitive primitive, Outcome outcome) {
         var home = situation.currentNode(primitive);
         if (assignment.holds().of(primitive).isPresent()) {
             List<Cause> kept = kept(primitive);
-            // On a node that is in service, it is a preference that would have made it leave.
+            // If the node is usable, only a preference could have moved the resource.
             return home.filter(it -> open.size() == 1 && assignment.of(it).isUsable()).stream()
                     .flatMap(it -> stays.preferredElsewhere(primitive, it).stream())
                     .findFirst()
@@ -390,7 +393,7 @@ final class CauseSearch {
         else if (outcome.change().isEmpty())
             decided.skippedMove(primitive).ifPresent(it -> found.add(it.asLeaf()));
         if (place.isEmpty()) {
-            // Where other instances run, this one is not missed.
+            // Nodes that get another instance of the clone need no explanation.
             var free = new ArrayList<>(decided.nodesFor(primitive));
             if (primitive.top() instanceof Clone clone)
                 for (Primitive other : clone.primitives())
@@ -399,7 +402,7 @@ final class CauseSearch {
             boolean isMissed = home.isEmpty() || primitive.isUnique();
             if (isMissed) nodes.addAll(free.isEmpty() ? decided.nodesFor(primitive) : free);
         }
-        // Its own node comes first, then those with the fewest obstacles.
+        // The current node comes first, then the nodes with the fewest obstacles.
         nodes.stream()
                 .map(node -> Map.entry(node, against(primitive, node)))
                 .sorted(
@@ -448,9 +451,9 @@ final class CauseSearch {
         return found;
     }
 
-    /// Returns the cause that names the other resource which is responsible for the outcome, if there is one.
+    /// Returns a cause that names another resource as responsible for the outcome; empty if there is no such resource.
     ///
-    /// @param isUnexplained whether to consider also resources that the reasons of its actions don't name
+    /// @param isUnexplained whether to search more widely, beyond the resources named in the reasons of this resource's actions
     private List<Cause> others(Primitive primitive, boolean isUnexplained) {
         var suspects = decided.analysis.possibleCauses(primitive, isUnexplained);
         var here = new ArrayList<>(situation.of(primitive).active());
@@ -460,7 +463,7 @@ final class CauseSearch {
                         .filter(this::isPossibleCause)
                         .toList();
         if (concerned.isEmpty()) return List.of();
-        // Of the instances of one clone, that on the same node is the likeliest.
+        // Among a clone's instances, the one on the same node is the likeliest cause.
         Primitive first = concerned.getFirst();
         Primitive other =
                 concerned.stream()

@@ -22,7 +22,7 @@ record ConstraintEffectReader(DecidedPlan decided) {
         AFTER
     }
 
-    /// One side of a colocation. Thousands of them may name the same clone.
+    /// One side of a colocation, as a cache key: thousands of colocations may name the same clone.
     private record Side(Resource resource, Role role, String attribute, Time time) {}
 
     List<ConstraintEffects.Colocated> colocations() {

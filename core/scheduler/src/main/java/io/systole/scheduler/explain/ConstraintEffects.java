@@ -14,7 +14,7 @@ public record ConstraintEffects(
     public enum State {
         MET,
         BROKEN,
-        /// A resource whose place it would decide does not run.
+        /// The colocation has no effect, because a resource that it names does not run.
         IDLE
     }
 

@@ -52,7 +52,7 @@ final class DecidedPlan {
     private final Outcome.Status status;
     private @Nullable Map<String, ServiceWait> serviceWaits;
 
-    /// @param rounds all plans that were made for this decision, the first one first
+    /// @param rounds the plans of all planning rounds of this decision, in order
     DecidedPlan(
             ImpactAnalysis analysis,
             List<ImpactAnalysis> rounds,
@@ -85,7 +85,8 @@ final class DecidedPlan {
         return serviceWaits;
     }
 
-    /// Returns the last plan without this hold, which shows what the hold prevents. Empty for a hold that depends on no plan.
+    /// Returns the plan of the last round before this hold was added, which shows what the hold prevents. Empty if the hold
+    /// applied from the first round.
     Optional<DecidedPlan> without(FixedPlacement hold) {
         return rounds.stream()
                 .takeWhile(round -> !round.assignment().holds().all().contains(hold))

@@ -12,7 +12,7 @@ import java.util.List;
 
 /// Sorts the instances of a clone for the summary of a plan, in the order in which Pacemaker lists them.
 ///
-/// Pacemaker's scheduler sorts them once more by their numbers when it plans their probes. Where it plans none, they keep the
+/// Pacemaker's scheduler sorts the instances by number when it plans their probes. If it plans no probes, the instances keep the
 /// order in which they were placed.
 final class DisplayOrder {
     private DisplayOrder() {}

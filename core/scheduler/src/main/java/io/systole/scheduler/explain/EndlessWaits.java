@@ -31,7 +31,7 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
         return neverBegun.contains(action);
     }
 
-    /// Returns the chain of waiting resources that starts at this one; empty if it waits for nothing impossible.
+    /// Returns the chain of waiting resources that starts at this resource; empty if all its actions can begin.
     List<Cause> causes(Primitive resource) {
         var way = first(resource).map(this::waitChain).orElse(List.of());
         if (way.size() == 1) way = List.of(resource, resource);

@@ -52,7 +52,7 @@ public final class Explanation {
     private final List<ImpactAnalysis> rounds;
     private @Nullable DecidedPlan decided;
 
-    /// @param rounds all plans that were made on the way, the first one first
+    /// @param rounds the plans of all planning rounds of this decision, in order
     /// @param neverBegun supplies the actions that would wait for one another forever; called only when needed
     public Explanation(
             Drift drift,
@@ -83,8 +83,8 @@ public final class Explanation {
         return PlanLimitWarning.of(situation.inventory(), assignment);
     }
 
-    /// Returns the configuration changes of running resources that are not acted on, because only secrets differ and these may be
-    /// masked in the CIB. The wording is that of `crm_simulate`.
+    /// Returns the configuration changes of running resources that the plan ignores, because only secrets differ, and secrets may
+    /// be masked in the CIB. The wording is that of `crm_simulate`.
     public List<String> maskedChanges() {
         return drift.secretChanges().stream().distinct().map(Explanation::describe).toList();
     }
@@ -201,7 +201,7 @@ public final class Explanation {
                 .filter(it -> !it.isRemoved() || situation.of(it).isActive());
     }
 
-    /// Returns the primitives that have this name, or belong to a resource that has it.
+    /// Returns the primitives that have this name, or belong to a group, clone or bundle of this name.
     private Stream<Primitive> primitives(String name) {
         return situation.inventory().all().stream()
                 .filter(it -> it.id().equals(name) || it.baseId().equals(name))
@@ -234,7 +234,8 @@ public final class Explanation {
         return ConstraintEffects.of(decided());
     }
 
-    /// The host on which a node runs before the plan: for a guest node that of its VM or container, otherwise the node itself.
+    /// Returns the host of a node before the plan. For a guest node that is the host of its VM or container; any other node is
+    /// its own host.
     public NodeName host(NodeName node) {
         return situation
                 .inventory()
@@ -270,7 +271,8 @@ public final class Explanation {
                 this::describe);
     }
 
-    /// Describes a hold. Only one that prevents an interruption is followed to its causes, not those that result from it.
+    /// Describes a hold. A hold that itself prevents an interruption is described by the causes of that interruption. Any other
+    /// hold, such as one that follows from another, is described by its own reason.
     private String describe(Hold hold) {
         var causes = new CauseSearch(decided()).kept(hold.resource()).getFirst().because();
         return hold.reason() instanceof HoldReason.Spares && !causes.isEmpty()
@@ -278,8 +280,8 @@ public final class Explanation {
                 : hold.because();
     }
 
-    /// Explains the unexpected outcomes: interruptions of resources that could migrate live or that depend on such a resource,
-    /// and planned changes that never begin.
+    /// Explains the unexpected outcomes: planned changes that never begin, and interruptions of a resource that could migrate
+    /// live or that depends on one that could.
     public List<Why> interruptions() {
         return primitives()
                 .filter(this::isUnexpected)

@@ -68,7 +68,7 @@ final class LocationOrigins {
                 : ConstraintEffects.Source.ADMINISTRATOR;
     }
 
-    /// The locations that confine a resource to the nodes that they name.
+    /// Returns the locations with `resource-discovery=exclusive`, which confine the resource to the nodes named in them.
     List<Cause> exclusive(Resource resource) {
         return resource.top().primitives().stream()
                 .flatMap(it -> index.locations(it).stream())

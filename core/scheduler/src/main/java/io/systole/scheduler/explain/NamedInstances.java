@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The primitives that a resource's name stands for in `why-not`: one primitive, the members of a group, or the copies of a clone
-/// or bundle.
+/// The primitives that a resource's name stands for in `why-not`: one primitive, the members of a group, or copies. A copy is an
+/// instance of a clone or a replica of a bundle.
 ///
-/// @param collective the named resource, or the one that the named copies belong to
+/// @param collective the named resource, or the clone or bundle that the named copies belong to
 /// @param name       the name to use in messages
-/// @param all        one primitive for each copy; of a group its members
+/// @param all        one primitive for each copy; for a group, its members
 /// @param most       how many copies there may be
 record NamedInstances(Resource collective, String name, List<Primitive> all, int most) {
 
@@ -36,7 +36,7 @@ record NamedInstances(Resource collective, String name, List<Primitive> all, int
         };
     }
 
-    /// Resolves the id, without instance number, of a cloned resource or a member of a cloned group to all its copies.
+    /// Returns all copies of a cloned resource, or of a member of a cloned group. `bareName` is the id without instance number.
     static NamedInstances of(Resource instance, String bareName) {
         if (instance.isBundled()) return of(instance.topIncludingBundle());
         return instance.top() instanceof Clone clone

@@ -39,7 +39,7 @@ record NodeChoiceExplainer(DecidedPlan decided) {
                         .causedBy(why));
     }
 
-    /// Answers for the resource with exactly this id, or else for the instances that share it as their base id.
+    /// Answers `why-not` for the resource with exactly this id. If there is none, answers for the instances with this base id.
     Optional<WhyNot> whyNot(String name, Node node) {
         var copy = decided.inventory.all().stream().filter(it -> it.baseId().equals(name));
         var exact = decided.inventory.resource(name).map(NamedInstances::of);
@@ -48,7 +48,7 @@ record NodeChoiceExplainer(DecidedPlan decided) {
                 .map(named -> named.isMany() ? ofCopies(named, node) : ofMembers(named, node));
     }
 
-    /// Answers for a group with its first member that is not on the node.
+    /// Answers `why-not` for a group, by explaining the first member that will not run on the node.
     private WhyNot ofMembers(NamedInstances named, Node node) {
         return named.all().stream()
                 .map(member -> answer(member.id(), member, node))

@@ -97,7 +97,8 @@ final class NodeObstacles {
         return found;
     }
 
-    /// Returns what keeps all copies off the node, or the first member of a group that isn't there.
+    /// Returns what keeps all instances of a clone or bundle off the node. For a group, explains the first member that is not
+    /// placed on the node.
     List<Cause> of(NamedInstances named, Node node) {
         var away = named.all().stream().filter(it -> !decided.isPlaced(it, node)).toList();
         if (away.isEmpty()) return List.of();
@@ -178,7 +179,8 @@ final class NodeObstacles {
         return new Reason.NotNamed(resource.plainName(), node.name()).causedBy(why);
     }
 
-    /// Returns the failures on the node, or else those elsewhere, of which one was so severe that it counts everywhere.
+    /// Returns the failures on the node. If there are none, returns the failures on other nodes: one of those was so severe that
+    /// it counts everywhere.
     private List<Cause> failures(Resource resource, Node node) {
         var there = own.failures(resource, node);
         return there.isEmpty() ? own.failures(resource) : there;
@@ -311,8 +313,8 @@ final class NodeObstacles {
         return container.flatMap(assignment::node).or(() -> node);
     }
 
-    /// Explains how the colocation's dependent keeps the resource off the node; empty unless it has reasons of its own to avoid
-    /// it.
+    /// Explains how the colocation's dependent keeps the resource off the node; empty unless the dependent has reasons of its own
+    /// to avoid the node.
     List<Cause> dependent(Resource resource, Node node, Colocation colocation) {
         Resource partner = colocation.dependent();
         if (colocation.score().isNegative()) return List.of();
@@ -333,7 +335,7 @@ final class NodeObstacles {
 
     // ---- Preferences.
 
-    /// Compares this node with the one that the resource got. If this one is banned, its score without the bans counts.
+    /// Compares `node` with the node that the resource got. If `node` is banned, its score without the bans counts.
     private Optional<Cause> compare(Primitive primitive, Node node, boolean barred) {
         var scores = assignment.scores(primitive);
         Node other = assignment.node(primitive).orElse(node);
@@ -383,7 +385,7 @@ final class NodeObstacles {
                 new Reason.Tied(name, node.name(), other.name(), there, by).causedBy(why));
     }
 
-    /// Whether the part is negative, or gives its node fewer points than it gives the other one.
+    /// Whether the part is negative, or its source, such as a location, gives the other node more points.
     private static boolean isInferior(ScorePart part, List<ScorePart> ofOther) {
         return part.points().isNegative()
                 || ofOther.stream()

@@ -4,7 +4,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Score;
 import java.util.List;
 
-/// The rating of one node in the placement of a resource: its score, the parts of that, and the obstacles.
+/// The rating of one node in the placement of a resource: the node's score, the parts of the score, and the obstacles.
 ///
 /// @param score     the final score; −INFINITY if the node was never considered
 /// @param weights   the parts of the score, the earliest first; those of 0 are left out

@@ -191,7 +191,8 @@ final class OwnCauses {
                         .anyMatch(pair -> pair.name().equals(name));
     }
 
-    /// Returns the settings of the clones that the resource is ordered after, if fewer instances have a node than it waits for.
+    /// Returns `clone-min` or `clone-max` of each clone that the resource is ordered after, if the clone gets fewer instances
+    /// than the resource waits for.
     List<Cause> tooFewInstances(Primitive then) {
         var found = new ArrayList<Cause>();
         for (Resource first :
@@ -231,7 +232,7 @@ final class OwnCauses {
         return found;
     }
 
-    /// Whether the latest operation on one of the two nodes is a migration between them, and no arrival.
+    /// Whether the latest operation on one of the two nodes is part of a migration between them, but not a successful arrival.
     private boolean hasUnfinishedMigration(Primitive primitive, List<NodeName> nodes) {
         return nodes.size() == 2
                 && nodes.stream()
@@ -254,7 +255,8 @@ final class OwnCauses {
         return failures(failed -> failed.node() == node && concerns(failed.resource(), resource));
     }
 
-    /// Anonymous instances share their failures, and a container has those of its contents.
+    /// Whether a failure of `failed` counts for the resource. Anonymous instances share their failures, and a container has the
+    /// failures of the resources inside it.
     private static boolean concerns(Primitive failed, Resource resource) {
         return failed.lineage().contains(resource.uniqueOwner())
                 || failed.launcher().filter(resource::equals).isPresent();

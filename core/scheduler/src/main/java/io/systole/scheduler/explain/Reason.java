@@ -58,7 +58,7 @@ public sealed interface Reason {
     record TooManyFailures(String resource, NodeName node, int failCount, int migrationThreshold)
             implements Reason {}
 
-    /// @param shortages empty: it alone would find room, but not with all that must be with it
+    /// @param shortages empty if the resource alone would fit, but not together with all that must run with it
     record NoRoom(String resource, NodeName node, List<Shortage> shortages) implements Reason {}
 
     /// A placement strategy is set, and the node has no utilization attributes of these names.
@@ -116,7 +116,7 @@ public sealed interface Reason {
 
     record Starting(String resource) implements Reason {}
 
-    /// It requires unfencing: it must not run while its node is being unfenced, or can't run before.
+    /// It requires unfencing: it can't run before its node is unfenced, nor during the unfencing.
     record Unfencing(String resource) implements Reason {}
 
     record Removed(String resource) implements Reason {}
@@ -145,7 +145,7 @@ public sealed interface Reason {
     /// It has migrated to a node whose agent can't probe for it.
     record UnseenOnTarget(String resource, NodeName node, String detail) implements Reason {}
 
-    /// A hypervisor runs it where no agent has found it.
+    /// A hypervisor runs the VM on a node where no agent has found it.
     record Stray(String resource, List<NodeName> nodes, String detail) implements Reason {}
 
     /// Its monitor has failed, and is repeated before the failure counts.
@@ -176,7 +176,7 @@ public sealed interface Reason {
     /// @param confirmed always false, because a change that the host has confirmed causes no decision
     record ChangeKept(String resource, boolean confirmed) implements Reason {}
 
-    /// In spite of `on-change=keep`, nothing shows that the new parameters name what runs.
+    /// `on-change=keep` does not help, because nothing shows that the new parameters refer to the running resource.
     record ChangeNotKept(String resource) implements Reason {}
 
     /// Its agent fails with the changed parameters, so it is neither restarted nor migrated.
@@ -239,7 +239,7 @@ public sealed interface Reason {
             String resource, NodeName node, String partner, List<ScorePart> contributions)
             implements Reason {}
 
-    /// The final scores don't explain its node: they have changed since it was placed.
+    /// The final scores don't explain the resource's node, because the scores changed after the resource was placed.
     record PlacedEarlier(String resource, NodeName otherNode) implements Reason {}
 
     /// It is assigned to the node, but can't go there or stay there.
@@ -255,7 +255,7 @@ public sealed interface Reason {
 
     /// Constraints give negative scores to the node on which it stays.
     ///
-    /// @param otherContributions what outweighs them
+    /// @param otherContributions the parts of the score that outweigh these constraints
     record Overruled(
             String resource,
             NodeName node,
@@ -263,10 +263,10 @@ public sealed interface Reason {
             List<ScorePart> otherContributions)
             implements Reason {}
 
-    /// It can go to the node only when the partners have left that, and they wait for room as well.
+    /// The resource can move to the node only after the partners have left the node, but the partners wait for room as well.
     record WaitsForRoom(String resource, NodeName node, List<String> partners) implements Reason {}
 
-    /// The partner arrives, and was placed first.
+    /// The partner moves to the node, and gets the room because it was placed first.
     record RoomTaken(NodeName node, String partner) implements Reason {}
 
     /// The node can't run both, and the resource gets the place that the partner had.
@@ -283,7 +283,7 @@ public sealed interface Reason {
     /// Its colocation with a promotable clone names no role, so an unpromoted instance satisfies it.
     record AnyRole(String resource, String partner, ResourceLink bond) implements Reason {}
 
-    /// It is ordered after local storage on another node, but not colocated with it.
+    /// The resource is ordered after local storage on another node, but not colocated with that storage.
     record OnlyOrdered(String resource, String partner, NodeName otherNode) implements Reason {}
 
     record FewFailures(String resource, NodeName node, int migrationThreshold) implements Reason {}
@@ -314,7 +314,7 @@ public sealed interface Reason {
     /// @param resource the owner of the meta-attribute; empty for the defaults of all resources
     record Setting(Optional<String> resource, String name, String value) implements Reason {}
 
-    /// A setting of a member that contradicts that of its group or clone.
+    /// A member of a group or clone has a setting that contradicts the setting of its parent, the `partner`.
     record Leftover(String resource, String name, String value, String partner) implements Reason {}
 
     record Option(String name, String value) implements Reason {}

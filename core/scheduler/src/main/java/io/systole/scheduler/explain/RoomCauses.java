@@ -38,7 +38,7 @@ record RoomCauses(DecidedPlan decided) {
                                 .asLeaf());
     }
 
-    /// Names the arriving resources that take the capacity which this one has had on the node.
+    /// Names the resources that arrive on the node and take the capacity that this resource has been using there.
     List<Cause> newcomers(Resource resource, Node node) {
         var found = new ArrayList<Cause>();
         var there = decided.situation.runningOn(node);

@@ -103,7 +103,8 @@ public record ScorePart(Kind kind, String by, Score points) {
         return parts.stream().map(ScorePart::points).reduce(Score.ZERO, Score::plus);
     }
 
-    /// Sums up equal parts. The stickiness that the later members of a group pass on is counted with that of the first.
+    /// Sums up equal parts. The later members of a group pass their stickiness on to the first member; that is counted as the
+    /// first member's stickiness.
     static List<ScorePart> merged(List<ScorePart> parts) {
         var own = parts.stream().filter(it -> it.kind == Kind.STICKINESS).findFirst();
         var sums = new LinkedHashMap<ScorePart, Score>();

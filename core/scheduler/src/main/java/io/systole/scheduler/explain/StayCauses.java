@@ -74,7 +74,8 @@ final class StayCauses {
                 .toList();
     }
 
-    /// A group goes where its first member is placed.
+    /// Returns the resource whose scores have decided the node: the first member if the primitive runs with its group, otherwise
+    /// the primitive itself.
     private Primitive leader(Primitive primitive) {
         Primitive first = primitive.top().primitives().getFirst();
         return primitive.top() instanceof Group

@@ -176,8 +176,8 @@ final class Summarizer {
             }
         }
 
-        /// Returns the action that ends a migration: the start that others wait for, or with parallel migrations the arrival
-        /// itself.
+        /// Returns the action that ends a migration. That is the start, which other actions wait for; if the policy migrates in
+        /// parallel, it is the arrival (`migrate_from`).
         private Optional<PlannedAction> endOfMove(Optional<PlannedAction> arrive) {
             return situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
                     ? arrive

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds nodes with capacity for a resource, beside everything that runs there and that the plan moves there.
+/// Finds nodes with enough capacity for a resource. Both the resources that run on a node and those that the plan moves to it
+/// count as using its capacity.
 final class AvailableNodes {
     private final Situation situation;
     private final Assignment assignment;

@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Keeps a VM from starting where its [StartBans] forbid it, because its definition or a disk in it is outdated. A running VM is
-/// banned only if a plan would start it there, because it may still stay or migrate.
+/// Keeps a VM from starting on the nodes that its [StartBans] name, because its definition, or a disk in the definition, is
+/// outdated. A running VM may still stay on such a node or migrate to it. So a running VM is banned only after a plan has tried
+/// to start it on one.
 record BannedStarts(Situation situation) {
-    /// Returns the bans of the VMs that run nowhere, which depend on no plan.
+    /// Returns the bans for the VMs that run nowhere. These bans apply from the first planning round.
     List<Holds.Ban> standing() {
         return concerned()
                 .filter(vm ->
@@ -41,7 +42,7 @@ record BannedStarts(Situation situation) {
     private Stream<Holds.Ban> bans(Primitive vm, PlanReview review) {
         List<Node> homes = situation.of(vm).active();
         var actions = review.analysis().chosen(vm);
-        // Without a stop, the start is one that is under way.
+        // If an active VM has a start but no stop, that start is already under way.
         boolean boots =
                 actions.stream().anyMatch(it -> it.is(Task.START))
                         && (homes.isEmpty() || actions.stream().anyMatch(it -> it.is(Task.STOP)))

@@ -43,7 +43,7 @@ record ColocatedHolds(RunningResources running) {
     }
 
     /// Returns holds for the resources that must run with a VM that can't move. Clone instances are left out: they are held only
-    /// if the plan would take them away.
+    /// if a plan would stop or move them.
     List<Hold> queuedBehind(Primitive vm, MigrationState state) {
         var waiting =
                 new Hold(
@@ -112,8 +112,9 @@ record ColocatedHolds(RunningResources running) {
                 .orElse(List.of());
     }
 
-    /// Whether a dependent can use another instance of the clone instead. It can't if it needs a promoted one, or if
-    /// the instances notify each other: then it could move only after all of them have been notified.
+    /// Whether the colocation's dependent can use another instance of the clone instead of the held one. That is impossible if
+    /// the dependent needs a promoted instance. It is also impossible if the instances notify each other, because the dependent
+    /// could move only after all notifications.
     private static boolean isOneOfSeveral(Primitive held, Colocation colocation) {
         return colocation.primary() instanceof Clone clone
                 && clone.isAncestorOf(held)

@@ -15,7 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Resolves deadlocks and arrival conflicts: decides which resource moves to a temporary target, or stays.
+/// Resolves the deadlocks of a plan, such as two VMs that each wait for the other's room, and its [ArrivalConflicts]. Decides
+/// which resource moves to a temporary target, or stays, in the next planning round.
 record DeadlockResolver(
         Situation situation,
         RunningResources running,
@@ -28,8 +29,8 @@ record DeadlockResolver(
         return found.withFixedPlacements(resolver.resolve(review.analysis()));
     }
 
-    /// A resource that cannot move as planned moves to a temporary target, or stays. If several wait for one another,
-    /// one of them is enough.
+    /// Directs each resource that cannot move as planned to a temporary target, or holds it. If several resources wait for one
+    /// another, doing so for one of them is enough.
     private List<FixedPlacement> resolve(ImpactAnalysis analysis) {
         var wanted = new ArrayList<FixedPlacement>();
         for (Deadlock deadlock : DeadlockDetector.of(analysis.plan())) {
@@ -53,6 +54,7 @@ record DeadlockResolver(
         return wanted;
     }
 
+    /// Whether the resource can be held, and has no fixed placement yet.
     private boolean isFree(Primitive resource) {
         return running.canBeHeld(resource) && holds.of(resource).isEmpty();
     }
@@ -64,7 +66,8 @@ record DeadlockResolver(
 
     private Optional<? extends FixedPlacement> moveOrHold(List<Primitive> members) {
         var free = members.stream().filter(this::isFree).toList();
-        // If waiting on a third node doesn't resolve the deadlock, one that was to wait stays.
+        // An earlier round's directed move has not resolved the deadlock, so hold a directed
+        // resource instead.
         if (free.isEmpty())
             return holdOne(
                     members.stream().filter(holds::isDirected).filter(running::canBeHeld).toList());

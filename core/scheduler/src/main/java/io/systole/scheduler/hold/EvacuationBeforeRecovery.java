@@ -24,11 +24,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Lets VMs migrate live before a clone instance that they use on their node is stopped, for example a failed file
-/// system. They go to a node where another instance runs well and stays up.
+/// Lets VMs migrate live before a plan stops a clone instance that they use on their node, for example a failed file system. The
+/// VMs go to a node where another instance is healthy and stays up.
 ///
 /// This applies only to VMs that would otherwise stay on the node, and can move alone. After a failed migration a VM avoids that
-/// target for a while. If there is no other target, it is stopped for the recovery, because a broken file system can't wait
+/// target for a while. If there is no other target, the VM is stopped, because the recovery of a broken file system can't wait
 /// forever.
 final class EvacuationBeforeRecovery {
     private final Situation situation;
@@ -53,8 +53,8 @@ final class EvacuationBeforeRecovery {
         return found.withFixedPlacements(new EvacuationBeforeRecovery(review).moves());
     }
 
-    /// Drops the moves away from a healthy instance that turned out to be held for another resource. A VM that left it would come
-    /// back, and leave again.
+    /// Drops the moves away from a healthy instance that has since got a hold, and so is not stopped after all. Otherwise the VM
+    /// would leave, come back, and leave again.
     static Holds withoutNeedless(Holds holds, Situation situation) {
         var needless = new ArrayList<Primitive>();
         for (FixedPlacement fixed : holds.all())
@@ -102,7 +102,7 @@ final class EvacuationBeforeRecovery {
                 && !isBound(vm);
     }
 
-    /// Whether something other than a clone would have to move with it.
+    /// Whether the VM has a mandatory colocation other than one with a clone, so that it can't move alone.
     private boolean isBound(Primitive vm) {
         for (Colocation colocation : running.colocations(vm)) {
             boolean withClone =
@@ -136,7 +136,7 @@ final class EvacuationBeforeRecovery {
         return used;
     }
 
-    /// Whether all members of an instance stay up there, in the role that the VM uses on its node.
+    /// Whether an instance of the clone stays up on `node` with all its members, in the role that the VM uses on `home`.
     private boolean staysHealthyOn(Node node, Clone clone, Node home) {
         boolean promoted = !serving.now(clone, Task.PROMOTE, List.of(home)).isEmpty();
         return clone.children().stream()

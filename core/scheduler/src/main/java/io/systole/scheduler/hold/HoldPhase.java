@@ -5,7 +5,8 @@ interface HoldPhase {
     /// Returns the restrictions that the earlier phases have found, plus those of this one.
     PlanRestrictions extend(PlanReview review, PlanRestrictions found);
 
-    /// Skips the phase if the earlier ones have found something new, because that may still change what stays.
+    /// Returns a phase that is skipped if the earlier phases have found new restrictions, because those may still change which
+    /// resources stay.
     static HoldPhase ifNothingIsNew(HoldPhase phase) {
         return (review, found) ->
                 found.addedTo(review.holds()).equals(review.holds())

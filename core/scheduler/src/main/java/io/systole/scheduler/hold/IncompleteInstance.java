@@ -9,8 +9,8 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.BanReason;
 import java.util.Optional;
 
-/// Rejects a target node on which a cloned group that the resource must run with lacks a member. Placement misses that, because
-/// there the first member stands for all.
+/// Rejects a target node if the resource must run with a cloned group, and a member of that group does not run on the node.
+/// Placement misses this case, because it lets the first member stand for the whole group.
 record IncompleteInstance(Assignment assignment, Needs needs) implements TargetRule {
     @Override
     public Optional<BanReason> rejectionOf(Primitive resource, Node target) {

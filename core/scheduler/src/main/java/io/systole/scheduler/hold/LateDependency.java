@@ -11,8 +11,8 @@ import io.systole.scheduler.plan.PlannedInput;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Rejects a migration target on which a resource that the VM needs starts only after a fencing, while that fencing waits for the
-/// VM's migration.
+/// Rejects a migration target on which a dependency of the VM would start too late. For example, web must leave node1 before
+/// node1 is fenced, and needs a file system on node2. But that file system starts only after the fencing.
 record LateDependency(ImpactAnalysis analysis, Needs needs) implements TargetRule {
     @Override
     public Optional<BanReason> rejectionOf(Primitive vm, Node target) {
@@ -29,6 +29,7 @@ record LateDependency(ImpactAnalysis analysis, Needs needs) implements TargetRul
                 .map(BanReason.StartsAfterFencing::new);
     }
 
+    /// Returns the actions that the migration should wait for, but doesn't, because their orders were disabled.
     private Stream<PlannedAction> droppedInputs(PlannedAction migration) {
         var inputs = analysis.plan().inputs(migration);
         return inputs.stream()

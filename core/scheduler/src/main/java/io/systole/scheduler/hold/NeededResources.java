@@ -33,10 +33,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Holds the resources that a plan would stop or demote although another resource keeps running and needs them.
+/// Holds the resources that a plan would stop or demote although a dependant that keeps running needs them. For example, if web
+/// stays on a drained node, its file system stays, too.
 ///
-/// It matters only whether the plan leaves the dependant where it is, not why: the dependant may wait for another attempt to
-/// migrate, or be in doubt, held, blocked or unmanaged.
+/// Why the dependant stays does not matter: it may wait for another attempt to migrate, or be in doubt, held, blocked or
+/// unmanaged.
 final class NeededResources {
     private final PlanReview review;
     private final Situation situation;
@@ -74,7 +75,7 @@ final class NeededResources {
                         for (Primitive lost : lostOn(node, need)) hold(lost, user, node);
             if (has(user, Task.MIGRATE_FROM)) {
                 holdInstancesElsewhere(user);
-                // A minimum is needed wherever the resource migrates to.
+                // An ordering with a minimum also applies on the migration's target.
                 review.assignment().node(user).ifPresent(nodes::add);
             }
             for (Node node : nodes)
@@ -85,7 +86,8 @@ final class NeededResources {
         return List.copyOf(found.values());
     }
 
-    /// Holds the instance on another node that a migrating resource uses, if there is none on the node that it leaves.
+    /// Holds the clone instance that a migrating resource uses on another node. Applies if the migration's source has no
+    /// instance.
     private void holdInstancesElsewhere(Primitive user) {
         Node source = situation.currentNode(user).orElseThrow();
         for (Need need : needs.of(user))
@@ -95,7 +97,7 @@ final class NeededResources {
                         hold(lost, user, review.assignment().node(user).orElse(source));
     }
 
-    /// Returns the nodes on which the resource runs or may run, and which the plan does not take it off.
+    /// Returns the nodes on which the resource runs or may run, except those on which the plan stops it.
     private Set<Node> remainsOn(Primitive user) {
         var activity = situation.of(user);
         var nodes = new LinkedHashSet<>(activity.active());
@@ -142,7 +144,7 @@ final class NeededResources {
                 .stream();
     }
 
-    /// Returns the instances that the node needs. If any instance is enough, one is needed only if none would stay up.
+    /// Returns the instances that a dependant on the node needs. If any instance would do, returns one only if all would go down.
     private Stream<Primitive> inUse(List<Primitive> instances, Node node, Need need) {
         var used = serving.among(instances, List.of(node));
         if (used.isLocal()) return used.instances().stream();
@@ -153,8 +155,8 @@ final class NeededResources {
                 .limit(noneLasts ? 1 : 0);
     }
 
-    /// Returns as many resources as the ordering's minimum would lack. If more than the minimum run afterwards, they move one
-    /// after another.
+    /// Returns the resources to hold so that the ordering's minimum stays up. Returns none if more than the minimum run after the
+    /// plan, because they can then move one after another.
     private List<Resource> lostOf(Ordering.AtLeast ordering) {
         var leaving = new ArrayList<Resource>();
         int lacking = ordering.minimum();
@@ -211,7 +213,7 @@ final class NeededResources {
         return actions.getOrDefault(resource, List.of()).stream().anyMatch(it -> it.is(task));
     }
 
-    /// Whether the resource has to stop for the recovery of one that it depends on.
+    /// Whether the resource has failed, or has to stop for the recovery of a dependency.
     private boolean runsOnFailed(Primitive resource, Set<Primitive> seen) {
         if (situation.of(resource).failed()) return true;
         if (!seen.add(resource)) return false;
@@ -222,7 +224,7 @@ final class NeededResources {
                 .anyMatch(it -> situation.of(it).active().contains(node) && runsOnFailed(it, seen));
     }
 
-    /// Holds a needed resource. If keeping it on its node was not enough, the next hold also exempts it from orderings.
+    /// Holds a needed resource. If an earlier round's hold was not enough, the new hold also exempts the resource from orderings.
     private void hold(Primitive needed, Primitive user, Node node) {
         if (!review.running().isHealthy(needed) || review.running().mustStop(needed)) return;
         if (runsOnFailed(needed, new HashSet<>())) return;

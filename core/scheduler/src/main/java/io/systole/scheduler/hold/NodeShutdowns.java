@@ -21,12 +21,15 @@ import java.util.stream.Stream;
 
 /// Releases the holds that would keep a node from shutting down forever.
 ///
-/// A shutdown still waits for whatever ends by itself: unfinished migrations and starts, the pause after a failed migration, and
-/// probes that show where a resource runs.
+/// A shutdown still waits for whatever ends by itself: unfinished migrations and starts, the backoff after a failed migration,
+/// and probes that show where a resource runs.
 record NodeShutdowns(Situation situation) {
-    /// Returns two alternative sets of holds, or none if nothing is stuck. Both release the resources that would stay on a node
-    /// that shuts down although there is nothing to wait for; for example two VMs that would have to swap places. In the first
-    /// set they are stopped there, and the next plan starts them where it can. In the second they may move at once.
+    /// Returns two alternative sets of holds that release the stuck resources; empty if none is stuck. A resource is stuck if it
+    /// would stay on a node that shuts down, although there is nothing to wait for. Two VMs that would have to swap places are an
+    /// example.
+    ///
+    /// With the first set the stuck resources are stopped, and a later transition starts them wherever possible. With the second
+    /// set they may move at once.
     List<Holds> releaseStuck(Holds holds, ImpactAnalysis analysis) {
         var stuck = new ArrayList<Primitive>();
         Set<PlannedAction> possible = null;
@@ -58,7 +61,7 @@ record NodeShutdowns(Situation situation) {
                         .toList());
     }
 
-    /// Whether a VM is held on the node because no fit host can take it. That ends at the deadline of the shutdown.
+    /// Whether a VM is held on the node because no fit host can take the VM. Such a hold ends at the deadline of the shutdown.
     private static boolean awaitsFitHost(Node node, Holds holds) {
         return holds.inPlace().stream()
                 .anyMatch(it -> it.node() == node && it.reason() instanceof HoldReason.NoFitHost);
@@ -84,8 +87,8 @@ record NodeShutdowns(Situation situation) {
         return false;
     }
 
-    /// Whether something may change that lets the resources of the node leave live. A VM elsewhere that is blocked or has used up
-    /// its attempts does not count.
+    /// Whether a pending operation, migration or backoff may yet let the node's resources migrate live. A VM on another node does
+    /// not count if it is blocked or has used up its attempts.
     private boolean isWorthWaitingFor(Node node) {
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive)) continue;

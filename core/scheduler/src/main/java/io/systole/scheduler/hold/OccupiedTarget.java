@@ -9,8 +9,8 @@ import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
 
-/// Rejects a target for a VM that must leave its host before a fencing, if room is made there only after the fencing, as by a
-/// clone with notifications.
+/// Rejects a target that has room too late. The VM must leave its host before that host is fenced, but a resource on the target
+/// makes room only after the fencing, as an instance of a clone with notifications does.
 final class OccupiedTarget implements TargetRule {
     private final Situation situation;
     private final List<Deadlock.Conflict> conflicts;

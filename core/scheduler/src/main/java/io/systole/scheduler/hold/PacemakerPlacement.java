@@ -27,11 +27,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Turns the placement of the policy `pacemaker` into fixed placements for further candidate plans, so that `continuity` can
-/// avoid the losses that Pacemaker would avoid.
+/// Turns the placement that the policy `pacemaker` would choose into fixed placements. `continuity` makes alternative plans with
+/// them, so that it can avoid the losses that Pacemaker would avoid.
 ///
-/// Only the nodes are taken over. Facts, actions and orders are always those of `continuity`: Pacemaker's graph has no notes in
-/// its step numbers, and restarts a VM after a failed migration.
+/// Only the choice of nodes is taken over. Facts, actions and orders always come from `continuity`, for two reasons: Pacemaker's
+/// graph restarts a VM after a failed migration, and lacks the notes for the next plan that `continuity` stores in step numbers.
 public final class PacemakerPlacement {
     private final Situation situation;
     private final ConstraintIndex constraints;
@@ -40,9 +40,9 @@ public final class PacemakerPlacement {
     /// Pacemaker's node, if any, for each resource that is free to be placed.
     private final Map<Primitive, Optional<Node>> nodes = new LinkedHashMap<>();
 
-    /// @param pacemakers the assignment under `pacemaker`, with its own resource and node objects, because each policy reads the
-    ///     CIB
-    /// @param first      the plan of `continuity` with only the standing holds
+    /// @param pacemakers the assignment under `pacemaker`. It has its own resource and node objects, because each policy reads
+    ///     the CIB anew
+    /// @param first      the first plan of `continuity`, which was made with only the [StandingHolds]
     public PacemakerPlacement(Assignment pacemakers, ImpactAnalysis first) {
         this.situation = first.situation();
         this.constraints = first.constraints();
@@ -67,7 +67,8 @@ public final class PacemakerPlacement {
         return byName.getOrDefault(resource.plainName(), List.of());
     }
 
-    /// The policies may number anonymous instances differently. Those that run on one of Pacemaker's nodes keep it.
+    /// Distributes Pacemaker's nodes for an anonymous clone among its instances, which the two policies may number differently.
+    /// An instance that already runs on one of these nodes keeps its node.
     private void readInstances(Clone clone, Map<String, List<Node>> byName) {
         var left = new LinkedHashSet<Node>();
         clone.forEachPrimitive(it -> left.addAll(nodesOf(it, byName)));
@@ -96,7 +97,8 @@ public final class PacemakerPlacement {
         if (isFree && node.stream().allMatch(it -> isOpen(resource, it))) nodes.put(resource, node);
     }
 
-    /// Only `continuity` knows unfit hosts and `on-drain`. A failed migration is no reason to leave a VM down.
+    /// Whether `continuity` allows the node; unlike `pacemaker`, it considers unfit hosts and `on-drain`. For a VM that is down,
+    /// a ban after a failed migration is ignored.
     private boolean isOpen(Primitive resource, Node node) {
         var scores = own.initialScores(resource);
         return own.of(node).isUsable()
@@ -117,8 +119,11 @@ public final class PacemakerPlacement {
                 .toList();
     }
 
-    /// Returns up to three sets of fixed placements, each larger than the last: the resources that Pacemaker spares, with their
-    /// partners; all that it keeps running; its whole placement. Empty if it spares none.
+    /// Returns up to three sets of fixed placements, each larger than the last; empty if Pacemaker's placement avoids no loss:
+    ///
+    /// - the resources whose loss Pacemaker avoids, with their primaries
+    /// - all resources that Pacemaker keeps running
+    /// - Pacemaker's whole placement
     public List<Holds> candidates(ImpactAnalysis best, PlanCost cost) {
         List<Primitive> spared = spared(best, cost);
         if (spared.isEmpty()) return List.of();
@@ -159,8 +164,8 @@ public final class PacemakerPlacement {
                         .isPresent();
     }
 
-    /// Adds the resources that these must run with (of a clone only the instance on the same node), and those that they must
-    /// avoid.
+    /// Returns the resources together with the primaries of their mandatory colocations, negative ones included. If a resource
+    /// must run with a clone, only the instance on the same node is added.
     private Set<Primitive> withPrimaries(List<Primitive> resources) {
         var found = new LinkedHashSet<Primitive>();
         var open = new ArrayDeque<>(resources);
@@ -186,8 +191,8 @@ public final class PacemakerPlacement {
         return holds.with(moves.toList(), List.of());
     }
 
-    /// Bans a resource that Pacemaker stops from its node, so that it may still find another, and one that Pacemaker leaves down
-    /// from all nodes.
+    /// Returns bans for the resources to which Pacemaker gives no node. A running resource is banned only from its current node,
+    /// so that it may still find another. A resource that is down is banned from all nodes.
     private List<Holds.Ban> displaced(DirectedMove.Spares purpose) {
         var bans = new ArrayList<Holds.Ban>();
         for (Primitive resource : nodes.keySet())

@@ -13,7 +13,8 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Adds the bans that follow from holds and colocations: other resources must avoid the node of a held one, or start only there.
+/// Adds the bans that follow from holds and colocations. If web is held on node1, a resource that must not run with web is banned
+/// from node1. A stopped resource that web must run with is banned from all other nodes.
 record PlacementBans(Situation situation, Assignment assignment, RunningResources running) {
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var bans = new PlacementBans(review.situation(), review.assignment(), review.running());
@@ -31,7 +32,8 @@ record PlacementBans(Situation situation, Assignment assignment, RunningResource
         return bans;
     }
 
-    /// Bans the resources that must not run with the held one, and would move to its node.
+    /// Bans resources from the held resource's node, if the plan moves them there although they must not run with the held
+    /// resource.
     private void keepOff(Colocation colocation, FixedPlacement hold, List<Holds.Ban> bans) {
         for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
             if (end.includes(hold.resource())) continue;
@@ -47,8 +49,8 @@ record PlacementBans(Situation situation, Assignment assignment, RunningResource
         }
     }
 
-    /// Whether the held resource must run with another, which is down and would start on another node although it could start
-    /// here.
+    /// Whether the colocation's primary is down, and the plan starts it on another node although it could start on the node of
+    /// the held dependent.
     private boolean isStartedElsewhere(Colocation colocation, FixedPlacement hold) {
         return colocation.score().isInfinity()
                 && hold instanceof Hold

@@ -15,15 +15,13 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Finds the stops and demotions that must wait for a later transition, because a resource that depends on them can't stop or
-/// leave now.
+/// Finds the stops and demotions that must wait for a later transition, because a dependant can't stop or leave now. If web
+/// depends on db, then db's stop waits in these cases:
 ///
-/// A half-done migration is finished before any dependency is stopped on the target. A failed dependency can't be held, so its
-/// recovery is left to the next transition, in which the resource can leave or stop first. So is the restart of a dependency
-/// whose definition has changed or that is active twice, on any node.
-///
-/// A recovery also waits for a resource that the cluster manages but can't stop now: its location is in doubt, or one of its
-/// dependants is blocked.
+/// - web's migration is half done, and db would be stopped on the target. A failed db can't be held, so its recovery is left to
+///   the next transition, in which web can leave or stop first.
+/// - web's migration is half done, and db would restart on any node, because db's definition has changed or db is active twice.
+/// - The cluster manages web but can't stop it now: web's location is in doubt, or a dependant of web is blocked.
 public final class PostponedRecoveries {
     private PostponedRecoveries() {}
 
@@ -61,6 +59,7 @@ public final class PostponedRecoveries {
         return postponed.isEmpty() ? postponed : new PlanPaths(plan).withSuccessors(postponed);
     }
 
+    /// Whether the action shows that `user` can't stop now: it is an impossible stop, or a probe while the location is in doubt.
     private static boolean showsThatItStays(
             PlannedAction action, Primitive user, ActionPlan plan, Situation situation) {
         var activity = situation.of(user);
@@ -81,6 +80,7 @@ public final class PostponedRecoveries {
                 && situation.of(user).migration().possibleNodes().contains(node);
     }
 
+    /// Whether the action stops or demotes a resource that `user` needs by an ordering.
     private static boolean isOrderedBeneath(PlannedAction action, Primitive user, Needs needs) {
         return takesDown(action)
                 && needs.of(user).stream()

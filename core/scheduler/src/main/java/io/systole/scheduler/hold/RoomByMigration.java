@@ -15,11 +15,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes room for a VM that fits on no node: one that must leave a drained node, or one that is down. Another VM migrates live,
-/// and the first one takes its place.
+/// Makes room for a VM that fits on no node, and either must leave a drained node or is down. For example, web migrates live from
+/// node2 to node3, so that db fits on node2.
 ///
-/// Moves one other VM at most, and only one that must run with nothing but clones. Afterwards both fit where they are, so
-/// neither moves back.
+/// At most one other VM is moved, and only one without mandatory colocations except with clones. Afterwards both VMs fit where
+/// they are, so neither moves back.
 record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
@@ -33,7 +33,7 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
                 .map(it -> new PlanRestrictions(it, List.of()));
     }
 
-    /// Returns the moves that make room for resources which are down and lack nothing else. The highest priority comes first.
+    /// Returns the moves that make room for resources that are down only for lack of room. The highest priority comes first.
     List<FixedPlacement> forStopped() {
         var holds = new ArrayList<FixedPlacement>();
         if (review.situation().inventory().options().placement()
@@ -120,8 +120,8 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
                 && isFree(other);
     }
 
-    /// Whether this is a clone that can run on every node. With fewer instances than nodes, or if they need room themselves, the
-    /// next plan may have them elsewhere.
+    /// Whether the resource is a clone that can run on every node. If a clone has fewer instances than nodes, or its instances
+    /// need capacity, the next plan may place them elsewhere.
     private boolean isEverywhere(Resource resource) {
         return resource instanceof Clone clone
                 && clone.primitives().stream().allMatch(it -> it.utilization().isEmpty())

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Proposes fixed placements and bans for alternative plans, when a plan leaves a resource without enough capacity.
-/// `ReplanningLoop` plans with each proposal, and keeps it if that costs less.
+/// `ReplanningLoop` plans with each proposal, and keeps the new plan if it costs less.
 public final class RoomCandidates {
     private final HoldPlanner planner;
 
@@ -30,8 +30,8 @@ public final class RoomCandidates {
         return review.holds().with(new RoomByMigration(review, nodes).forStopped(), List.of());
     }
 
-    /// Returns the present holds. If a service would be left stopped because others take its room, also fixes it and all
-    /// resources that stay on their nodes.
+    /// Returns the present holds. If a service would be stopped because other resources take its room, adds fixed placements that
+    /// keep the service on its node, and likewise every resource that the plan does not move.
     public Holds withRoomKept(ImpactAnalysis analysis) {
         var assignment = analysis.assignment();
         var review = planner.review(analysis);

@@ -49,8 +49,8 @@ record RunningResources(Situation situation, Constraints constraints) {
                         .anyMatch(it -> situation.of(it).failed() && !situation.of(it).blocked());
     }
 
-    /// Whether the resource lacks quorum or its ticket. Then it may be started elsewhere at any moment, so it can't be held for
-    /// another.
+    /// Whether the resource lacks quorum or its ticket. Such a resource may be started elsewhere at any moment, so it must not be
+    /// held for the sake of a dependant.
     boolean mustStop(Primitive resource) {
 
         return constraints.lacksTicket(resource)

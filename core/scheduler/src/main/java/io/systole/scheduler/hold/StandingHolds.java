@@ -19,8 +19,8 @@ import java.util.Optional;
 /// - Resources on a drained node that have `on-drain=stay`, or whose migration was cancelled.
 /// - VMs whose agent may reject their changed parameters: they could neither migrate nor start.
 /// - Resources that must run with a VM that can't move for now.
-/// - Resources that migrate to a node which is to be emptied and fenced, or have just done so. The migration is
-///   completed and cleaned up before they leave.
+/// - Resources that are migrating, or have just migrated, to a node that is to be evacuated and fenced. That migration is
+///   completed and cleaned up before they leave the node again.
 record StandingHolds(Situation situation, RunningResources running) {
     List<Hold> find() {
         var holds = new ArrayList<Hold>();
@@ -50,7 +50,8 @@ record StandingHolds(Situation situation, RunningResources running) {
         return holds;
     }
 
-    /// A shutdown waits for the host's next answer, but not for an operator.
+    /// Whether the VM is held because it is unclear whether its changed parameters work. A shutdown waits for the next monitor
+    /// result, but not for an operator.
     private boolean staysInDoubt(Primitive vm) {
         return situation
                 .of(vm)
@@ -75,7 +76,8 @@ record StandingHolds(Situation situation, RunningResources running) {
         return running.canBeHeld(resource) && !situation.of(running.node(resource)).shuttingDown();
     }
 
-    /// Whether two nodes could wait for each other's fencing. Then the first of them is fenced without waiting.
+    /// Whether holding the resource could make two nodes wait for each other's fencing. Then the node with the lower index is
+    /// fenced without waiting.
     private boolean mayWaitInACircle(Primitive resource) {
         Node node = running.node(resource);
         return situation.of(resource).migrations().leftovers().stream()

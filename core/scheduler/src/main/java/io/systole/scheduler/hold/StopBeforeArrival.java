@@ -6,8 +6,9 @@ import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
 import java.util.Optional;
 
-/// Holds a VM whose half-done migration a dependency would break off. The VM already runs on the target, so a stop on the source
-/// would only lose track of it. The migration is finished, and the next plan deals with the dependency.
+/// Holds a VM that a plan would stop, because of a dependency, while the VM's migration is half done. The VM already runs on the
+/// target, so a stop on the source would only make the cluster lose track of the VM. The migration is finished first, and the
+/// next transition deals with the dependency.
 record StopBeforeArrival(PlanReview review) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {

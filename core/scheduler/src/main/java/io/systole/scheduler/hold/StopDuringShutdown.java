@@ -10,8 +10,8 @@ import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.situation.ResourceActivity;
 import java.util.Optional;
 
-/// Holds a resource that would be stopped because its node shuts down, if it can still leave live: after an unfinished migration,
-/// or after the pause that follows a failed one.
+/// Holds a resource that would be stopped because its node shuts down, if the resource can still migrate live later: once an
+/// unfinished migration has ended, or after the backoff of a failed one.
 record StopDuringShutdown(PlanReview review) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
@@ -28,7 +28,8 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
                 .map(PlanRestrictions::by);
     }
 
-    /// If holding it on its node was not enough because others are rearranged, the next hold also exempts it from orderings.
+    /// Returns the strength of the hold. If an earlier round's hold was not enough because other resources are rearranged, the
+    /// new hold also exempts the resource from orderings.
     private Optional<Strength> strength(Interruption interruption) {
         Primitive resource = interruption.resource();
         if (review.holds().of(resource).isEmpty()) return Optional.of(Strength.KEEP_NODE);

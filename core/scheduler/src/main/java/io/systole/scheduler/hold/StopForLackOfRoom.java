@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Holds a resource that would be stopped because no node has enough capacity for it. The reason names the node that lacks least.
+/// Holds a resource that would be stopped because no node has enough capacity for it. The hold's reason names the node that lacks
+/// the least capacity.
 record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
@@ -36,8 +37,8 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                                                 : List.of()));
     }
 
-    /// Fixes all resources that stay on the node, if a hold there has only passed the loss on to another. Holding them one at a
-    /// time would use up the rounds.
+    /// Returns fixed placements for all resources that stay on the node, if an earlier hold on that node has only pushed out
+    /// another resource. Holding one resource per planning round would use up the limited number of rounds.
     private List<DirectedMove> neighbours(Primitive resource, Node node) {
         boolean isRepeated =
                 review.holds().inPlace().stream()
@@ -53,8 +54,8 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                 .toList();
     }
 
-    /// Whether a service that a drain stops would be down in the next transition, and could then displace a lower priority. A
-    /// drain is no emergency, so it must not cause that.
+    /// Whether the service is stopped by a drain, and could displace a resource of lower priority in the next transition, when
+    /// the service is down. A drain is no emergency, so it must not cause that.
     private boolean wouldDisplaceOnceDown(Primitive service, Node from) {
         var situation = review.situation();
         return situation.of(from).isDrained()

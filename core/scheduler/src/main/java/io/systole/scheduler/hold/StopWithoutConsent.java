@@ -10,8 +10,8 @@ import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
 import java.util.Optional;
 
-/// Prevents interruptions that no setting allows. Holds the resource with which the interruption begins, or else the
-/// interrupted one.
+/// Prevents interruptions that no setting allows. If web would stop because db moves, holds db, the root of the cause. If the
+/// root can't be held, or that would not help, holds web itself.
 record StopWithoutConsent(PlanReview review) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
@@ -33,7 +33,7 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
         return Optional.of(PlanRestrictions.by(review.running().hold(root, reason)));
     }
 
-    /// If holding it on its node was not enough, the next hold also exempts it from orderings.
+    /// Holds the interrupted resource. If an earlier round's hold was not enough, the new hold also exempts it from orderings.
     private Optional<Hold> hold(Interruption interruption, boolean rootMoves) {
         Primitive resource = interruption.resource();
         var holds = review.holds();
@@ -48,7 +48,7 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
                 review.running().hold(resource, strength, new HoldReason.Spares(resource)));
     }
 
-    /// Whether the resource uses the replica of a bundle on its own node, and the root is one on another node.
+    /// Whether `root` belongs to a bundle's replica on another node, while the resource uses the replica on its own node.
     private boolean isAnotherReplica(Primitive root, Primitive resource) {
         var running = review.running();
         if (!(root.topIncludingBundle() instanceof Bundle bundle) || !running.canBeHeld(resource))

@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Gives each target its turn when the migrations of a VM that must leave keep failing. By its scores alone the VM would try the
-/// same target forever.
+/// Makes a VM try its targets in turn, if the VM must leave its node and its migrations keep failing. By its scores alone the VM
+/// would try the same target forever.
 public final class TargetRotation {
     private TargetRotation() {}
 
-    /// Returns bans for each VM that is sent to a target which has failed before, while another node has waited longer. The VM is
-    /// banned from that target and from those that have waited less.
+    /// Returns bans for each VM that the plan sends to a target where a migration has failed, although another node has waited
+    /// longer for its turn. The VM is banned from that target, and from all targets whose backoff ends no earlier.
     public static List<Holds.Ban> bans(ImpactAnalysis analysis) {
         var bans = new ArrayList<Holds.Ban>();
         for (PlannedAction action : analysis.plan().chosen())
@@ -62,7 +62,7 @@ public final class TargetRotation {
                 : List.of();
     }
 
-    /// Returns the bans of those VMs that still migrate in the plan that was made with these bans.
+    /// Keeps only the bans of VMs that still migrate in `analysis`, the plan that was made with these bans.
     public static List<Holds.Ban> usefulIn(ImpactAnalysis analysis, List<Holds.Ban> bans) {
         List<Primitive> migrating = analysis.migrating();
         return bans.stream().filter(it -> migrating.contains(it.resource())).toList();

@@ -7,9 +7,9 @@ import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.plan.MoveKind;
 import java.util.Optional;
 
-/// Finds a third node on which a VM can wait until its target is free, so that others need not wait for it.
+/// Finds a third node on which a VM can wait until its target is free. That frees the VM's current node for other resources.
 ///
-/// The VM must migrate live and have no mandatory colocation. A node with a resource that it must not run with is never chosen.
+/// The VM must migrate live and have no mandatory colocation. A node is never chosen if it has a resource that the VM must avoid.
 record TemporaryTargets(PlanReview review, AvailableNodes nodes) {
     Optional<DirectedMove> of(Primitive resource) {
         var plan = review.analysis().plan();

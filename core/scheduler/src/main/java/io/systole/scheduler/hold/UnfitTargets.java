@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps a VM from migrating to [UnfitHosts], which have reported that they can't run it. Placement only avoids them while there
-/// is another host. If a VM would migrate to one all the same, it is banned from all of them. If the next plan then interrupts
-/// it, it is held, whatever `on-drain` or a shutdown allow.
+/// Keeps a VM from migrating to [UnfitHosts], which have reported that they can't run the VM. Placement avoids these hosts only
+/// while there is another one. If a plan migrates the VM to an unfit host all the same, the VM is banned from all unfit hosts. If
+/// the next round's plan then interrupts the VM, the VM is held, whatever `on-drain` or a shutdown allow.
 record UnfitTargets(PlanReview review) {
 
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {

@@ -7,7 +7,7 @@ import io.systole.scheduler.plan.PlannedAction;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Bans a resource from the node where a plan starts it or migrates it to, if a [TargetRule] rejects that node.
+/// Bans a resource from the target node of its planned start or migration, if a [TargetRule] rejects that node.
 final class UnreadyTargets {
     private UnreadyTargets() {}
 

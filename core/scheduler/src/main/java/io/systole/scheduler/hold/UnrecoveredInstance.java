@@ -8,8 +8,8 @@ import io.systole.scheduler.need.Need;
 import io.systole.scheduler.placement.BanReason;
 import java.util.Optional;
 
-/// Rejects a target node on which a clone instance that the resource is ordered after has failed, and can't be stopped for now.
-/// The next plan would stop the resource for that recovery.
+/// Rejects a target node on which a dependency awaits its recovery. The resource is ordered after a clone, and the clone's
+/// instance on that node has failed but can't be stopped yet. A later transition would stop the resource for the recovery.
 record UnrecoveredInstance(PlanReview review) implements TargetRule {
     @Override
     public Optional<BanReason> rejectionOf(Primitive resource, Node target) {

@@ -7,11 +7,12 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 
-/// A resource that another one requires in order to keep running. If it is a clone, the instance on the same node is required.
+/// A resource that another one, the dependant, requires in order to keep running. Of a clone, the dependant requires the instance
+/// on its own node.
 ///
 /// @param constraint   the id of the ordering, colocation or group
 /// @param promoted     the needed resource must be promoted
-/// @param whenPromoted it is needed only while the dependant is promoted
+/// @param whenPromoted the need applies only while the dependant is promoted
 public record Need(
         Resource resource, Kind kind, String constraint, boolean promoted, boolean whenPromoted) {
     public enum Kind {

@@ -115,7 +115,7 @@ public final class Needs {
         return constraints.onMove(constraint, user) == OnMove.KEEP;
     }
 
-    /// A resource can't need what is ordered to start after it.
+    /// Whether the resource is one of `earlier`, or is ordered after one, even indirectly. If so, `earlier` can't need it.
     private boolean startsAfter(Resource resource, List<Resource> earlier, Set<Resource> seen) {
         if (earlier.contains(resource)) return true;
         if (!seen.add(resource)) return false;

@@ -13,11 +13,12 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/// Finds the resources that must not boot in this transition, because their dependants can't be stopped first:
+/// Finds the resources that must not boot in this transition. If web is ordered after db and still runs while db is down, web is
+/// stopped before db boots. The boot of db is postponed in two cases:
 ///
-/// - A dependant migrates, or probes must still show where it runs. That ends by itself; no boot waits for a dependant that only
-///   an operator can release.
-/// - The resource is still being probed. After a clean-up it only seems to be down, and no VM is stopped for that.
+/// - web can't be stopped yet, because it migrates, or probes must still show where it runs. Such states end by themselves. If
+///   only an operator can end web's state, db does not wait.
+/// - db is still being probed. After a clean-up db only seems to be down, which is no reason to stop a VM.
 public final class PostponedBoots {
     private PostponedBoots() {}
 

@@ -20,25 +20,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the instances of a resource that a dependant uses, before and after the transition. Of a clone it uses those on its own
-/// node, or else any; of any other resource it uses all primitives.
+/// Finds which instances of a supplier a dependant uses, now and after the transition. The supplier is the resource that the
+/// dependant is ordered after. Of a clone, the dependant uses the instances on its own node, or any instance if that node has
+/// none. Of any other supplier it uses all primitives.
 ///
 /// If the ordering is about promotion, only promoted instances count.
 public final class ServingInstances {
     /// The instances that a dependant uses now.
     ///
-    /// @param isLocal they run on its node, and it needs each of them; otherwise any of them is enough
+    /// @param isLocal the instances run on the dependant's node, and each is needed; otherwise any one is enough
     public record InUse(List<Primitive> instances, boolean isLocal) {}
 
     /// What a dependant uses after the transition.
     public enum ServedBy {
-        /// Nothing, because it will not run.
+        /// Nothing, because the dependant will not run.
         NOTHING,
-        /// The instances on its node.
+        /// The instances on the dependant's node.
         SAME_NODE,
         /// Instances on other nodes, which stay up.
         OTHER_NODES,
-        /// The whole resource that it is ordered after, because too few instances stay up.
+        /// The whole supplier, because too few instances stay up.
         ALL
     }
 
@@ -63,8 +64,8 @@ public final class ServingInstances {
         return local.isEmpty() ? new InUse(instances, false) : new InUse(local, true);
     }
 
-    /// Returns the instance and those that can replace it: the others of its clone, or in a cloned group those of the same
-    /// member.
+    /// Returns the instance and its possible replacements: the other instances of its clone. In a cloned group, only instances of
+    /// the same group member count.
     public static List<Primitive> interchangeableWith(Primitive instance) {
         return instance.top().primitives().stream()
                 .filter(it -> it.baseId().equals(instance.baseId()))

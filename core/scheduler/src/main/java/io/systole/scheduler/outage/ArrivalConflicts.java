@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds arrivals on a node that other resources have yet to leave. A migrating VM needs capacity on both nodes, and
-/// resources that must not run together must not meet on the way either.
+/// Finds the starts and migrations that bring a resource to a node too early, before other resources have left that node. A
+/// migrating VM needs capacity on both nodes, and resources that must not run together must not meet on the way either.
 public final class ArrivalConflicts {
     private final Situation situation;
     private final ActionPlan plan;
@@ -81,7 +81,7 @@ public final class ArrivalConflicts {
         return late;
     }
 
-    /// The resources that run there and will leave, each with the action that ends it there.
+    /// Returns the resources that will leave the node, each with its stop action on the node.
     private Map<Primitive, PlannedAction> leaving(Node node, Primitive arriving) {
         var leaving = new LinkedHashMap<Primitive, PlannedAction>();
         for (Primitive resident : situation.runningOn(node)) {
@@ -93,8 +93,8 @@ public final class ArrivalConflicts {
         return leaving;
     }
 
-    /// Whether the arrival exceeds the node's capacity, counting the resources that stay, those that leave too late, and all that
-    /// may have arrived by then.
+    /// Whether the arrival exceeds the node's capacity. Counts the resources that stay, those that leave too late, and all that
+    /// may have arrived earlier.
     private boolean isOverfull(
             Node node,
             PlannedAction arrival,

@@ -8,11 +8,13 @@ import io.systole.scheduler.situation.Situation;
 
 /// Decides whether a setting or a request allows the interruption of a resource.
 ///
-/// A plan must not interrupt resources that can migrate live, nor their dependants while they keep running, unless a
-/// setting allows it. All others may be moved by stop and start. But no resource may be stopped for a target on which
-/// it couldn't start, or for lack of something that it has been running without.
+/// Unless a setting allows it, a plan must not interrupt a resource that can migrate live. Nor may it interrupt a dependant of
+/// such a resource while that resource keeps running. All other resources may be moved by stop and start.
 ///
-/// Shutting down a node is consent to the outage of everything that can't leave it live.
+/// No setting allows these two stops: a stop for a move to a node where the resource couldn't start, and a stop for lack of a
+/// dependency that the resource has been running without.
+///
+/// Shutting down a node is consent to the outage of everything that can't leave the node live.
 record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation situation) {
 
     Justification justification(Primitive resource, Cause cause) {
@@ -27,8 +29,8 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         return consented ? Justification.CONSENTED : Justification.UNASKED;
     }
 
-    /// Whether the interruption begins on a node that shuts down. It doesn't count if waiting for a probe or a start would avoid
-    /// it.
+    /// Whether the interruption begins on a node that shuts down. False if waiting for a probe or a start would avoid the
+    /// interruption.
     private boolean isByShutdown(Cause cause) {
         return !cause.kind().endsByItself()
                 && situation.of(cause.root()).active().stream()
@@ -42,8 +44,7 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         };
     }
 
-    /// Whether the resource has no target, and depends on one that can migrate and keeps running. It would be down while that is
-    /// up.
+    /// Whether the resource would be stopped with no node to go to, while a dependency that can migrate keeps running.
     private boolean isStoppedForRunning(Primitive resource, Cause cause) {
         boolean goesNowhere =
                 cause.kind() == InterruptionCause.REARRANGED
@@ -54,6 +55,7 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         return false;
     }
 
+    /// Whether there is consent to interrupt the resource because of its dependency, the next link in the cause's chain.
     private boolean mayFollow(Primitive resource, Cause cause) {
         Primitive next = cause.chain().get(1);
         boolean isSet =

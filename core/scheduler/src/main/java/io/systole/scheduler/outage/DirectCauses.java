@@ -70,7 +70,7 @@ final class DirectCauses {
         }
     }
 
-    /// Returns the cause to report if neither the resource nor another one has a direct cause.
+    /// Returns the cause to report if no direct cause is found, neither in the resource nor in its dependencies.
     InterruptionCause fallback(Primitive resource) {
         if (!situation.of(resource).isActive()) return InterruptionCause.DEPENDENCY_DOWN;
         if (!displacing(resource).isEmpty()) return InterruptionCause.DISPLACED;
@@ -80,8 +80,8 @@ final class DirectCauses {
                 : InterruptionCause.RELOCATED;
     }
 
-    /// Returns the resources that are directed to the node which this one loses. If it gets another node, only those of a higher
-    /// priority count, because only that is consent to a restart.
+    /// Returns the resources that a [DirectedMove] sends to the node that `resource` loses. If `resource` gets another node, only
+    /// resources of a higher priority count, because only a higher priority is consent to a restart.
     List<Primitive> displacing(Primitive resource) {
         var home = situation.currentNode(resource).filter(it -> assignment.of(it).isUsable());
         if (home.isEmpty() || home.equals(assignment.node(resource))) return List.of();
@@ -142,8 +142,8 @@ final class DirectCauses {
         return true;
     }
 
-    /// Whether the resource's node is evacuated before it is fenced, and the resource has a target. If it then doesn't leave
-    /// live, the cause is another resource.
+    /// Whether the resource's node is evacuated before it is fenced, and the resource has a target. If such a resource doesn't
+    /// migrate live, another resource is the cause.
     boolean couldLeave(Primitive resource) {
         var activity = situation.of(resource);
         if (!resource.isMigratable() || activity.failed() || activity.active().size() != 1)

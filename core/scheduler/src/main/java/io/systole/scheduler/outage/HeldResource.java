@@ -4,7 +4,7 @@ import io.systole.model.NodeName;
 
 /// A resource that stays where it is although it should leave, because there is no consent to its outage.
 ///
-/// @param because why it should leave and why it doesn't, without a subject
+/// @param because a clause without a subject that says why the resource should leave, and why it stays
 /// @param kind    a key that is equal for resources whose causes are of the same kinds; not for display
 public record HeldResource(String resource, NodeName node, String because, String kind) {
     /// Uses the sentence as the kind, for callers that don't know the causes.

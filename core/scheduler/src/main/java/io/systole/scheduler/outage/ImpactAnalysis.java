@@ -74,15 +74,16 @@ public final class ImpactAnalysis {
                 situation, constraintIndex.all(), drift, assignment, plan.without(actions));
     }
 
-    /// Whether an interruption doesn't matter: that of a fence device, because the cluster can use it from any node, and that of
-    /// the connection to a guest node while its VM migrates live.
+    /// Whether the resource's interruption doesn't matter. That is so for a fence device, because the cluster can use it from any
+    /// node, and for the connection to a guest node whose VM migrates live.
     private boolean isIgnored(Primitive resource) {
         return resource.isFenceDevice()
                 || (resource.isConnection()
                         && resource.launcher().flatMap(effects::live).isPresent());
     }
 
-    /// A held resource may still be interrupted for another reason. Then it is reported as an outage only.
+    /// Whether the resource is neither interrupted nor migrated. A held resource that is interrupted all the same is reported
+    /// only as an outage, not as held.
     private boolean staysInPlace(Primitive resource) {
         return effects.interruption(resource).isEmpty() && effects.live(resource).isEmpty();
     }
@@ -108,7 +109,7 @@ public final class ImpactAnalysis {
                 successor(resource));
     }
 
-    /// The node on which another instance is promoted in its place.
+    /// Returns the node on which another instance is promoted instead of this one.
     private Optional<NodeName> successor(Primitive instance) {
         if (assignment.currentRole(instance) != Role.PROMOTED) return Optional.empty();
         return instance.top().primitives().stream()
@@ -185,7 +186,7 @@ public final class ImpactAnalysis {
         return own.displacing(resource);
     }
 
-    /// Whether the resource is displaced by another, or stops with one that is.
+    /// Whether the resource loses its place to another, or is stopped because a dependency does.
     public boolean isDisplaced(Primitive resource) {
         return interruptions.stream()
                 .anyMatch(it ->

@@ -26,8 +26,8 @@ public record Interruption(
         return cause.isOwn() && cause.kind() == InterruptionCause.RELOCATED;
     }
 
-    /// A cause, and the chain of resources through which it takes effect: from the interrupted resource to the one
-    /// where it begins.
+    /// A cause, and the chain of resources through which it takes effect. The chain leads from the interrupted resource to the
+    /// root, where the cause lies: `[web, db]` if web stops because db has failed.
     public record Cause(InterruptionCause kind, List<Primitive> chain) {
         public Cause {
             chain = List.copyOf(chain);

@@ -32,7 +32,7 @@ public enum InterruptionCause {
     NO_PLACE,
     /// A dependency is interrupted.
     DEPENDENCY,
-    /// Resources to which it is tied are rearranged.
+    /// Resources that are tied to this one by constraints are rearranged.
     REARRANGED;
 
     /// Whether the cause is a failure or a loss.
@@ -47,7 +47,8 @@ public enum InterruptionCause {
                 .contains(this);
     }
 
-    /// Whether the resource could keep running on its node without the dependency that can't start, or can't start yet.
+    /// Whether the interruption is needless: a dependency can't start, or not yet, but the resource could keep running on its
+    /// node without it.
     boolean isNeedless() {
         return this == TARGET_UNSERVED || this == RUNS_WITHOUT || this == IN_DOUBT;
     }
@@ -57,7 +58,7 @@ public enum InterruptionCause {
         return this == IN_DOUBT || this == START_UNFINISHED;
     }
 
-    /// Whether the interruption was requested, and with it that of all dependants.
+    /// Whether the interruption was requested. The request covers the interruption of all dependants, too.
     public boolean isRequested() {
         return switch (this) {
             case DISABLED,

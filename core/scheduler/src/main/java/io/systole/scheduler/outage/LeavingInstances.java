@@ -16,7 +16,8 @@ import java.util.Set;
 /// Finds the clone instances and bundle replicas that stop on a drained node while others keep running. These are not reported as
 /// outages.
 ///
-/// An instance counts only if it interrupts no other resource, and a promoted one only if another is promoted already.
+/// An instance counts only if its stop interrupts no other resource. A promoted instance counts only if another instance is
+/// promoted already.
 record LeavingInstances(Situation situation, Assignment assignment, PlanEffects effects) {
 
     Set<Primitive> among(List<Interruption> interruptions) {

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Traces the interruption or blocking of a resource through its dependencies to the resource where it begins. [Consent] and the
-/// explanations both follow these links.
+/// Traces the interruption or blocking of a resource through its dependencies, to the resource where the cause lies. The result
+/// is a chain such as web, db, storage. [Consent] and the explanations both follow its links.
 final class OutageCauses {
     private final Situation situation;
     private final Assignment assignment;
@@ -53,10 +53,10 @@ final class OutageCauses {
         return traced.computeIfAbsent(interrupted, this::trace);
     }
 
-    /// Returns the resources that may be responsible for this one's outcome: the next link of its interruption first, then those
-    /// that the reasons of its actions name.
+    /// Returns the resources that may be responsible for this resource's outcome. First comes the next link in the chain of its
+    /// interruption, then the resources named in the reasons of its actions.
     ///
-    /// @param widely whether to add those whose impossible actions it waits for, and those that it is ordered after
+    /// @param widely whether to add the resource's dependencies, and the owners of impossible actions that the resource waits for
     Stream<Primitive> possibleCauses(Primitive resource, boolean widely) {
         var found = new ArrayList<Primitive>();
         Cause cause = traced.get(resource);
@@ -108,7 +108,8 @@ final class OutageCauses {
         return Optional.empty();
     }
 
-    /// Returns a cause if the last resource of the chain has no node, because one that it must run with is stopped on request.
+    /// Returns a cause if the last resource of the chain has no node because it must run with a resource that is stopped on
+    /// request.
     private Optional<Cause> stoppedWithPrimary(List<Primitive> chain, Set<Primitive> seen) {
         Primitive last = chain.getLast();
         if (assignment.node(last).isPresent() || !seen.add(last)) return Optional.empty();
@@ -128,7 +129,7 @@ final class OutageCauses {
                 .findFirst();
     }
 
-    /// Whether the resource has been using, on its node, the dependency that can't start.
+    /// Whether the resource has been using the next link of the chain, a dependency that can't start, on its current node.
     private boolean hasBeenUsed(Primitive resource, Cause cause) {
         Primitive next = cause.chain().get(1);
         var here = situation.currentNode(resource);
@@ -141,8 +142,8 @@ final class OutageCauses {
                 .anyMatch(it -> it.active().contains(here.get()) && (stays || it.failed()));
     }
 
-    /// Whether another instance of the same clone serves the resource: one on its node that runs well and stays or may
-    /// stay, or, if none runs on its node, one on another node that stays.
+    /// Whether another instance of the same clone serves the resource. If instances run on the resource's node, one of those must
+    /// keep running, or be healthy and able to stay. Otherwise a healthy instance on another node must keep running.
     private boolean isServedByAnother(Primitive resource, Primitive instance) {
         if (!(instance.top() instanceof Clone)) return false;
         var dependencies = index.dependencies(resource);
@@ -184,7 +185,7 @@ final class OutageCauses {
                 >= ordering.minimum();
     }
 
-    /// Whether the resource is colocated with the partner but not ordered after it, and has been running without it.
+    /// Whether the resource is only colocated with the partner, without an ordering, and has been running without the partner.
     private boolean isWithoutPartner(Primitive resource, Primitive partner) {
         boolean isInOrderedGroup =
                 resource.parent().orElse(null) instanceof Group group
@@ -228,7 +229,8 @@ final class OutageCauses {
         return Optional.empty();
     }
 
-    /// The shutdown of another node is no consent to taking away the instance that the resource uses.
+    /// Whether the instance leaves another node that shuts down, while the instance on the resource's own node goes down, too.
+    /// That shutdown is not taken as the cause: it is no consent to stopping the instance that the resource uses.
     private boolean isOnlyLeavingElsewhere(
             Primitive instance, Primitive resource, List<Primitive> suspects) {
         var here = situation.of(resource).active();
@@ -254,6 +256,7 @@ final class OutageCauses {
 
     // ---- From actions to primitives.
 
+    /// Returns the primitives that the plan names as the reason for the resource's stop, start, demotion or promotion.
     private List<Primitive> named(Primitive resource) {
         var seen = new HashSet<PlannedAction>();
         var culprits = steps(resource).flatMap(step -> plan.culprit(step).stream());

@@ -19,9 +19,12 @@ import org.jspecify.annotations.Nullable;
 /// The cost of a candidate plan: the resources that it interrupts or leaves down, and the rules that it breaks. This is the only
 /// way in which the scheduler compares two plans for one CIB.
 ///
-/// A plan with more [PlanFaults] of any kind never replaces another, except that a drain may wait for a VM that is down.
-/// Otherwise the greatest loss in which they differ decides: the one of the higher `priority`, and among equals the greater [Harm].
-/// So a running VM gives way only to a higher priority.
+/// A plan never replaces another that has fewer [PlanFaults] of any kind. The exception is that a drain may be delayed to start a
+/// VM that is down.
+///
+/// Otherwise the losses of both plans are compared, the greatest first, and the first difference decides. A loss is greater if
+/// its resource has a higher `priority`, or the same priority and a greater [Harm]. So a running VM gives way only to a higher
+/// priority.
 public final class PlanCost {
     /// The kinds of loss, the least severe first.
     private enum Harm {
@@ -39,7 +42,8 @@ public final class PlanCost {
         static final Comparator<Loss> BY_WEIGHT =
                 Comparator.comparingInt(Loss::priority).thenComparing(Loss::harm);
 
-        /// The restart of a service outweighs nothing else, whatever its priority.
+        /// Returns the priority for comparisons. The restart of a service counts less than any other loss, whatever its
+        /// `priority`.
         private int priority() {
             return harm.compareTo(Harm.SERVICE_STAYS_DOWN) < 0
                     ? Integer.MIN_VALUE
@@ -91,7 +95,8 @@ public final class PlanCost {
             harm = Harm.SERVICE_RESTARTS_WITHOUT_CONSENT;
         else harm = Harm.SERVICE_RESTARTS;
         var cause = it.cause().kind();
-        // Only a clone can serve it elsewhere while what it depends on is recovered.
+        // A migration avoids a dependency's recovery only if the dependency is a clone, which can
+        // serve the resource on another node.
         boolean followsRecovery = cause.isForced() && !(it.cause().root().top() instanceof Clone);
         boolean couldMigrate =
                 it.resource().isMigratable()
@@ -104,8 +109,8 @@ public final class PlanCost {
         return new Loss(it.resource(), harm, isAvoidable && !isSurplus(it, analysis));
     }
 
-    /// Whether this is an instance on a drained node that has nowhere to go, because each usable node keeps or gets its own. That
-    /// is so in nearly every drain.
+    /// Whether a clone instance on a drained node has nowhere to go, because each usable node keeps or gets an instance of its
+    /// own. That happens in nearly every drain.
     private static boolean isSurplus(Interruption it, ImpactAnalysis analysis) {
         var situation = analysis.situation();
         if (!(it.resource().top() instanceof Clone clone)
@@ -141,8 +146,8 @@ public final class PlanCost {
                         .anyMatch(it -> situation.of(it).standby());
     }
 
-    /// Returns the resources that the plan interrupts or leaves down, and another placement might not. The greatest loss comes
-    /// first.
+    /// Returns the resources that this plan interrupts or leaves down, but that another placement might spare. The greatest loss
+    /// comes first.
     public List<Primitive> avoidableLosses() {
         return Arrays.stream(losses).filter(Loss::isAvoidable).map(Loss::resource).toList();
     }

@@ -70,7 +70,8 @@ final class PlanEffects {
         return chosen.getOrDefault(resource, List.of());
     }
 
-    /// How the resource is interrupted, if it is. Stopping a surplus copy is no interruption.
+    /// Returns how the resource is interrupted, if it is. A stop on one node is no interruption if the resource keeps running on
+    /// another.
     Optional<Break> interruption(Primitive resource) {
         var activeNodes = activeNodes(resource);
         if (activeNodes.isEmpty() || live(resource).isPresent()) return Optional.empty();
@@ -103,7 +104,7 @@ final class PlanEffects {
     private Set<Node> activeNodes(Primitive resource) {
         var activity = situation.of(resource);
         var activeNodes = new LinkedHashSet<>(activity.active());
-        // Pacemaker's rules take the source of a failed migration for a leftover, too.
+        // Under `pacemaker` the source of a failed migration counts as a leftover, too.
         if (!activity.failed() || !activity.migrations().leftovers().containsAll(activeNodes))
             activeNodes.removeAll(activity.migrations().leftovers());
         return activeNodes;

@@ -25,7 +25,7 @@ public sealed interface ResourceImpact {
     /// @param root        where the interruption begins
     /// @param because     why, as a sentence
     /// @param rules       ids of the constraints that force it, if any do
-    /// @param promotedOn  the node that takes over its promoted role
+    /// @param promotedOn  the node on which another instance is promoted instead
     record Outage(
             String resource,
             boolean canMigrate,

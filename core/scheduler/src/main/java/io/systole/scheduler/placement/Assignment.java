@@ -56,7 +56,7 @@ public final class Assignment {
         this.allColocationsCounted = allColocationsCounted;
     }
 
-    /// Returns a copy in which the remote nodes of these demands are lost.
+    /// Returns a copy in which the remote nodes that these fencing requests name count as lost.
     public Assignment withLostNodes(List<RecoveryNeed.FencingWanted> demands) {
         if (demands.isEmpty()) return this;
         var changed = new ArrayList<>(conditions);
@@ -156,8 +156,8 @@ public final class Assignment {
         return placementOf(resource).priority();
     }
 
-    /// The node's condition after placement. That of a remote node depends on where its connection goes, and lost
-    /// tickets change it, too.
+    /// Returns the node's condition after placement. A remote node's condition depends on where its connection is placed. A lost
+    /// ticket can change a condition, too.
     public NodeCondition of(Node node) {
         return conditions.get(node.index());
     }
@@ -221,7 +221,7 @@ public final class Assignment {
         return initialScores.locks();
     }
 
-    /// Histories that placement found obsolete. They are treated like those in the situation.
+    /// Returns the histories that placement found obsolete. They are treated like the recovery needs of the situation.
     public List<RecoveryNeed> findings() {
         return initialScores.findings();
     }

@@ -4,25 +4,24 @@ import io.systole.cib.status.OutdatedDisk;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.Optional;
 
-/// The reason for a [Holds.Ban], which keeps a resource off a node in this transition. Below, "it" is the banned resource and
-/// "there" the node.
+/// The reason for a [Holds.Ban], which keeps a resource off a node in this transition.
 public sealed interface BanReason {
-    /// It must not run with a resource that is held there.
+    /// The resource must not run with `held`, which is held on the node.
     record Excluded(Primitive held) implements BanReason {}
 
-    /// A resource that is held on another node must run with it.
+    /// `held` is held on another node, and must run with the resource.
     record NeededElsewhere(Primitive held) implements BanReason {}
 
-    /// The instance of a cloned group that it must run with lacks a member there.
+    /// The resource must run with a cloned group, but `member` of that group does not run on the node.
     record MemberMissing(Primitive member) implements BanReason {}
 
-    /// It must leave before its host is fenced, but what it needs there starts only afterwards.
+    /// The resource must leave its host before that host is fenced, but `needed` starts on the node only after the fencing.
     record StartsAfterFencing(Primitive needed) implements BanReason {}
 
-    /// It must leave before its host is fenced, but there is room on the node only afterwards.
+    /// The resource must leave its host before that host is fenced, but `resident` frees the node only after the fencing.
     record Occupied(Primitive resident) implements BanReason {}
 
-    /// The instance that it needs there waits for its recovery.
+    /// The resource needs the clone instance on the node, which has failed and is not recovered yet.
     record InstanceNotReady(Primitive instance) implements BanReason {}
 
     /// The host has reported that it can't run the VM.
@@ -33,16 +32,16 @@ public sealed interface BanReason {
     /// A start would lose what the guest has written to another image.
     record DiskOutdated(OutdatedDisk disk) implements BanReason {}
 
-    /// It is stopped so that its host can shut down.
+    /// The resource is stopped so that its host can shut down.
     record Shutdown() implements BanReason {}
 
-    /// It waits for something that is down, and another resource needs the room.
+    /// The resource waits for something that is down, and another resource needs the room.
     record CannotStart() implements BanReason {}
 
-    /// A migration there has failed, and another target has waited longer.
+    /// A migration to the node has failed, and another target has waited longer for its turn.
     record TriedLast() implements BanReason {}
 
-    /// A cheaper plan needs its place.
+    /// A plan with a lower cost needs the resource's place.
     record Displaced(DirectedMove.Spares purpose) implements BanReason {}
 
     /// Returns the other resource whose hold, if it has one, explains the ban.

@@ -19,9 +19,10 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose)
     /// The resource waits on a third node until its real target is free.
     public record AwaitsTarget(Node home, Node target) implements Purpose {}
 
-    /// The resource is placed as part of a cheaper plan, possibly on the node where it already runs.
+    /// The resource is placed as part of an alternative plan that should cost less. The node may be the one where it already
+    /// runs.
     ///
-    /// @param other  the greatest loss of the best plan without these directed moves
+    /// @param other  the resource that suffers the greatest loss in the best plan without these directed moves
     /// @param isDown whether that plan has no node for `other`
     public record Spares(Primitive other, boolean isDown) implements Purpose {
         String describe() {

@@ -11,7 +11,7 @@ import java.util.Set;
 /// The changes that the planning of probes makes to an [Assignment].
 ///
 /// @param numbered clones whose instances are sorted by number from now on
-/// @param excludedNodes nodes on which a clone must not even be probed, so that it can't use them any more
+/// @param excludedNodes for each clone, the nodes on which it must not even be probed, and therefore can't run
 public record DiscoveryLimits(Set<Clone> numbered, Map<Clone, List<Node>> excludedNodes) {
     public DiscoveryLimits {
         numbered = new LinkedHashSet<>(numbered);

@@ -18,17 +18,18 @@ public sealed interface HoldReason {
     /// @param bond the id of the constraint, group or bundle that says so
     record Accompanies(Primitive other, String bond) implements HoldReason {}
 
+    /// `user` stays on `node` or migrates to it, and needs the held resource. If `isUncertain`, `user` is still being probed.
     record NeededBy(Primitive user, Node node, boolean isUncertain, boolean migrates)
             implements HoldReason {}
 
     /// No other node has enough capacity for it.
     ///
-    /// @param node the node that lacks least
+    /// @param node the node that lacks the least capacity
     record LacksRoom(Node node, SortedMap<String, Integer> missing) implements HoldReason {}
 
     record Migration(MigrationState state) implements HoldReason {}
 
-    /// It must first be stopped on these nodes.
+    /// A migration has left leftovers on these nodes, and the resource must first be stopped there.
     record CleanUp(List<Node> leftovers) implements HoldReason {}
 
     /// Only hosts that have reported a defect could take it.

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The restrictions that placement must obey in one plan: resources that are held where they run or directed to a node, and nodes
-/// that resources must avoid. Immutable; each round of replanning makes a new one.
+/// that resources must avoid. Immutable: the scheduler plans in rounds, and each round gets a new instance.
 public final class Holds {
     public static final Holds NONE = new Holds(Map.of(), Set.of());
 

@@ -15,9 +15,9 @@ import java.util.Set;
 
 /// Decides which moving instances of a clone may start on the new node before they stop on the old one.
 ///
-/// Instances of an anonymous clone are interchangeable, so a move means that one instance starts and another stops.
-/// Under `continuity` these needn't wait for each other as long as the clone may have one more instance. So resources
-/// that depend on the clone can migrate live. Clones with roles or notifications keep the usual sequence.
+/// Instances of an anonymous clone are interchangeable, so a move means that one instance starts and another stops. Under
+/// `continuity` the start needn't wait for the stop, as long as the clone may have one more instance. So resources that depend on
+/// the clone can migrate live. Clones with roles or notifications keep the usual sequence.
 public final class InstanceHandover {
     private final Situation situation;
     private final Assignment assignment;
@@ -36,7 +36,7 @@ public final class InstanceHandover {
                 && !clone.options().notifies();
     }
 
-    /// Whether this instance, or the one it belongs to, starts without waiting for its own stop.
+    /// Whether the clone instance that is or contains `part` starts on its new node without waiting for its own stop.
     public boolean startsBeforeStop(Resource part) {
         for (Resource at = part; at.parent().isPresent(); at = at.parent().get())
             if (at.parent().get() instanceof Clone clone)

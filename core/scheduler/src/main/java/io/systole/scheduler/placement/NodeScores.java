@@ -91,7 +91,9 @@ public final class NodeScores {
         latest = new ScoreContribution(node, cause, detail, score, Optional.ofNullable(latest));
     }
 
-    /// @param ofNode the initial score if there is no entry yet
+    /// Adds to the score of a node, and creates the node's entry if needed.
+    ///
+    /// @param ofNode the initial score of a new entry
     public void add(Node node, Score ofNode, Score amount, Cause cause, String detail) {
         Score score = scores[node.index()];
         if (score == null) startEntry(node);

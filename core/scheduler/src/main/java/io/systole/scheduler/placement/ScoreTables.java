@@ -10,7 +10,7 @@ import java.util.Map;
 /// The input of placement: the initial scores of all resources, and the restrictions that it must obey.
 ///
 /// @param tables    one table per resource, by resource index; placement works on copies
-/// @param exclusive by resource index: it may be probed, and may run, only where a location names the node
+/// @param exclusive by resource index: the resource may be probed, and may run, only on nodes that a location names
 /// @param locks     active shutdown locks
 /// @param findings  histories with obsolete locks
 /// @param holds     the fixed placements and bans

@@ -111,8 +111,8 @@ public final class Utilization {
         return true;
     }
 
-    /// Returns a negative number if this has more capacity than the other. Compares the number of attributes with more capacity
-    /// with the number of those with less.
+    /// Returns a negative number if this has more capacity than the other, that is, if it is greater in more attributes than it
+    /// is smaller. The size of the differences does not count.
     public int compareFreeCapacity(Utilization other) {
         int balance = 0;
         if (Arrays.equals(names, other.names)) {

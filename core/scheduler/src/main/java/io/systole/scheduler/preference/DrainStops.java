@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /// Keeps resources with `on-drain=stop` stopped as long as their node is drained.
 ///
-/// After the stop, only its history connects the resource with the node: its last change was a stop there.
+/// Once the resource has stopped, only its history shows which node it belongs to: the node on which its last change was a stop.
 final class DrainStops {
     private DrainStops() {}
 

@@ -20,8 +20,8 @@ import java.util.Set;
 /// Creates the score table of each resource, before any constraint is applied. In a symmetric cluster a table contains every node
 /// that was known when the resource was read, with the node's own score. In an asymmetric cluster it is empty.
 ///
-/// A bundle's nodes are created while the bundle is read. Resources that were read earlier know them only if the CIB lists them
-/// as nodes.
+/// Resources are read from the CIB in order, and a bundle's nodes are created when the bundle is read. A resource that comes
+/// before the bundle has entries for these nodes only if the CIB lists them as nodes.
 final class InitialScores {
     private static final Score INSIDE = new Score(500);
 

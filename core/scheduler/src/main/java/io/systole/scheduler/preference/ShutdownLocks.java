@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Implements `shutdown-lock`: a resource whose node was shut down cleanly is banned from all others, and waits for its return.
+/// Implements `shutdown-lock`: if a node was shut down cleanly, its resources are banned from all other nodes, and wait for the
+/// node's return.
 final class ShutdownLocks {
     private final ScoreTableBuilder builder;
     private final Map<Resource, Lock> held = new LinkedHashMap<>();

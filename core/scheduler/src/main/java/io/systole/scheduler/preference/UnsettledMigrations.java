@@ -9,10 +9,10 @@ import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.situation.ResourceActivity;
 
 /// Applies the state of migrations to the initial scores. A resource with an unsettled migration is confined to the node where
-/// that must be settled, and is banned from targets to which its migration has recently failed.
+/// the migration must be settled. A resource is also banned from targets to which a migration has recently failed.
 ///
-/// If a migration only has to be finished, its scores affect colocated resources as usual. If a resource can't move at all, those
-/// that must run with it are held instead, because a ban would stop them.
+/// If a migration only has to be finished, these bans affect colocated resources as usual. A resource that can't move at all is
+/// not confined here, because the bans would stop the resources that must run with it. Those resources get holds instead.
 final class UnsettledMigrations {
     private UnsettledMigrations() {}
 
@@ -27,7 +27,8 @@ final class UnsettledMigrations {
             });
     }
 
-    /// Returns the reason for the bans from other nodes. The description of a running migration would be about its target.
+    /// Returns the reason for the bans from the other nodes. The usual description of a running migration would not fit, because
+    /// it is worded for the target.
     private static String whyNotElsewhere(MigrationState state) {
         return switch (state) {
             case MigrationState.Copying _,

@@ -25,7 +25,8 @@ public final class PromotionScores {
         this.placements = placements;
     }
 
-    /// Adds the promotion scores to the instances' node scores before they are placed, so that they prefer nodes with a high one.
+    /// Adds the promotion scores to the instances' node scores before placement, so that instances prefer nodes with a high
+    /// promotion score.
     public void addTo(Clone clone, PromotionBuilder builder) {
         for (Resource instance : clone.children()) {
             NodeScores scores = builder.scores(instance);

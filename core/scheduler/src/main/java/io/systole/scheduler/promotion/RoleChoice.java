@@ -32,9 +32,9 @@ import java.util.function.Function;
 
 /// Chooses the roles of a promotable clone's instances after they have been placed.
 ///
-/// Every instance gets a priority from its promotion score and from the locations and colocations for the role. The clone's own
-/// score for the node is added, and the preferences of resources colocated with the promoted role. The instances with the highest
-/// priorities are promoted, as many as are allowed.
+/// Every instance gets a priority from its promotion score and from the locations and colocations for the role. Two things are
+/// added: the clone's own score for the instance's node, and the preferences of resources colocated with the promoted role. The
+/// instances with the highest priorities are promoted, as many as are allowed.
 public final class RoleChoice {
     /// Whether instances may only keep their roles, because quorum is lost.
     public enum Quorum {
@@ -60,7 +60,8 @@ public final class RoleChoice {
     }
 
     /// @param placementOrder decides between instances that are otherwise equal
-    /// @param keepsRole whether the promoted instance keeps its role against a rival that its agent rates no higher
+    /// @param keepsRole tests whether the promoted instance keeps its role against another instance whose promotion score is no
+    ///     higher
     public record Helpers(
             PromotionScores scores,
             ColocationScores colocationScores,

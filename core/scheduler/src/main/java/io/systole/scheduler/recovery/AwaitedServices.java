@@ -25,8 +25,9 @@ import java.util.Set;
 
 /// Finds the actions of a plan that must wait until the service in a starting VM answers its service check.
 ///
-/// Pacemaker's controller decides nothing while an operation runs. So the start of a VM with a check ends at once, and leaves a
-/// [ServiceWait]. The actions that are ordered after that start are left out of the controller's graph until the wait is over.
+/// Pacemaker's controller decides nothing while an operation runs. So the start of a VM with a service check does not wait for
+/// the service: it ends at once, and leaves a [ServiceWait]. The actions that are ordered after that start are left out of the
+/// controller's graph until the wait is over.
 public final class AwaitedServices {
     private final ActionPlan plan;
     private final Situation situation;
@@ -80,7 +81,7 @@ public final class AwaitedServices {
         return Collections.unmodifiableMap(waits);
     }
 
-    /// The starts that are ordered after the VM's, and its own migration, which would end the check.
+    /// Returns the starts that are ordered after the VM's start. Also returns the VM's own migration, which would end the check.
     private List<PlannedAction> waitingFor(
             Resource vm, Map<PlannedAction, List<PlannedAction>> followers) {
         var found = new ArrayList<PlannedAction>();
@@ -104,8 +105,8 @@ public final class AwaitedServices {
         return situation.of(host).shuttingDown() || situation.of(host).unclean();
     }
 
-    /// Maps each action to those ordered after it, also by orders that are not in the graph because their first action is not
-    /// due.
+    /// Maps each action to the actions ordered after it. An order counts even if the graph lacks it because its first action is
+    /// not due.
     private static Map<PlannedAction, List<PlannedAction>> followers(ActionPlan plan) {
         var followers = new HashMap<PlannedAction, List<PlannedAction>>();
         for (PlannedAction action : plan.actions())

@@ -16,12 +16,13 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Leaves voluntary migrations for a later transition while there is [UrgentWork], or a VM that is down may need their room.
+/// Leaves voluntary migrations for a later transition while there is [UrgentWork], or while a VM that is down may need the room
+/// on their targets.
 ///
-/// An order within the plan would not do. A recovery often takes several transitions, and the next one begins only when the last
-/// migration has ended.
+/// Ordering the migrations after the urgent work within one plan would not be enough. A recovery often takes several transitions,
+/// and the next transition begins only when the last migration has ended.
 public final class PostponedMigrations {
-    /// For how long after the last migration a drain or a request waits for work that may never end.
+    /// How long a drain or a request waits for urgent work that may never end, counted from the last migration.
     private static final Duration MAX_WAIT = Duration.ofMinutes(2);
 
     private final ImpactAnalysis analysis;
@@ -56,7 +57,8 @@ public final class PostponedMigrations {
                 .toList();
     }
 
-    /// The holds that leave the room of all voluntary migrations to a VM which is down and has no node, if there is one.
+    /// Returns holds that postpone all voluntary migrations, so that a VM that is down and has no node can get the room on their
+    /// targets. Empty if there is no such VM.
     public Optional<List<Hold>> forRoom(List<Primitive> losses) {
         return losses.stream()
                 .filter(it -> analysis.assignment().node(it).isEmpty() && !migrating.isEmpty())
@@ -67,7 +69,8 @@ public final class PostponedMigrations {
                                 _ -> Optional.of(new UrgentWork.Recovery(down.baseId()))));
     }
 
-    /// Whether a shutdown waits, too. It does only for repeated monitors, which take seconds.
+    /// Whether even the migrations off a node that shuts down are postponed. They wait only for repeated monitors, which take
+    /// seconds.
     public boolean delaysShutdown() {
         var others =
                 urgent.works().values().stream()
@@ -77,7 +80,8 @@ public final class PostponedMigrations {
                 && others.stream().allMatch(UrgentWork.RepeatedMonitor.class::isInstance);
     }
 
-    /// Returns the migrating VMs and the others on their drained hosts, which would take the room that has become free.
+    /// Returns the migrating VMs, and the other VMs on the same drained hosts. Those would otherwise take the room that the
+    /// postponed migrations leave free.
     private Stream<Primitive> withQueued() {
         var queued =
                 migrating.stream()

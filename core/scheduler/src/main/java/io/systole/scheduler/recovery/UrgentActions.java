@@ -22,14 +22,14 @@ import java.util.Set;
 /// Finds the actions of a plan that are [UrgentWork]: fencings, recoveries, repeated monitors, probes for VMs in doubt, and
 /// shutdowns. [PostponedMigrations] lets voluntary migrations give way to them.
 public final class UrgentActions {
-    /// A resource with more failures may fail in each transition. A failed start counts as INFINITY by default.
+    /// A resource with more failures than this may fail again in each transition. A failed start counts as INFINITY by default.
     private static final int MAX_FAILURES = 3;
 
     private final Situation situation;
     private final PlanPaths paths;
     private final Map<PlannedAction, UrgentWork> works = new LinkedHashMap<>();
 
-    /// Recoveries of failed clone instances while others serve.
+    /// The recoveries of failed clone instances whose clone is still served by other instances.
     private final Set<PlannedAction> ofSpareInstances = new HashSet<>();
 
     /// @param planned  all actions that were chosen
@@ -93,7 +93,7 @@ public final class UrgentActions {
         return Collections.unmodifiableMap(works);
     }
 
-    /// The most urgent work that is worth leaving a migration for later.
+    /// Returns the most urgent work that justifies postponing a migration.
     Optional<UrgentWork> first(Set<PlannedAction> except) {
         return works.entrySet().stream()
                 .filter(it ->
@@ -112,7 +112,7 @@ public final class UrgentActions {
         return paths.withSuccessors(paths.chosen(it -> it.is(Task.MIGRATE_TO)));
     }
 
-    /// The urgent actions, those of failed resources, and all that they wait for.
+    /// Returns the urgent actions, the actions of failed resources, and all actions that these wait for.
     Set<PlannedAction> withInputs() {
         return paths.withPredecessors(
                 paths.chosen(it ->
@@ -122,8 +122,8 @@ public final class UrgentActions {
                                         .isPresent()));
     }
 
-    /// Returns the actions that may be due in each transition, and those that wait for them. The CIB doesn't show whether a
-    /// fencing keeps failing.
+    /// Returns the actions that may fail and recur in each transition, and the actions that wait for them. Every fencing is among
+    /// them, because the CIB doesn't show whether a fencing keeps failing.
     Set<PlannedAction> possiblyEndless() {
         return paths.withSuccessors(
                 paths.chosen(it ->
