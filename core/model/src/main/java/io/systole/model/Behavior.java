@@ -3,15 +3,16 @@ package io.systole.model;
 /// A scheduling rule in which the policy `continuity` differs from Pacemaker's scheduler. Code calls [Policy#has], so a search
 /// for the constant finds all parts of the rule. Each constant has a row in ARCHITECTURE.md.
 public enum Behavior {
-    /// After a failed migration, probes find out where the VM runs; then it tries another target.
+    /// After a failed migration, probes find out where the VM runs; then the VM tries another target.
     PROBE_AFTER_FAILED_MIGRATION,
-    /// If migrations keep failing, the target that has waited longest is next.
+    /// If migrations keep failing, the target that was tried longest ago is next.
     TRY_TARGETS_IN_TURN,
     /// The two halves of a migration are matched by their age, also for anonymous clone instances.
     MATCH_MIGRATION_HALVES,
     /// No VM migrates to a host that reports a missing definition, disk or bridge. For a start such a host comes last.
     AVOID_UNFIT_HOSTS,
-    /// A VM that a hypervisor reports as running is not started elsewhere, and none migrates onto its own copy.
+    /// A VM that a hypervisor reports as running is not started elsewhere. No VM migrates to a host with a stray guest of that
+    /// VM.
     RESPECT_STRAY_GUESTS,
     /// The timeout of a migration grows with the VM's memory and after each failure.
     GROW_MIGRATION_TIMEOUT,
@@ -29,7 +30,7 @@ public enum Behavior {
     RESTART_AFTER_BOOT,
     /// A start does not wait for the service in its VM; only the dependants do.
     AWAIT_SERVICE_IN_BACKGROUND,
-    /// A promotable instance on a drained host stops after the migrations away from it.
+    /// A promotable instance on a drained host stops only after the migrations away from that host.
     STOP_PROMOTABLE_LAST,
     /// A failed or unanswered monitor is repeated before it counts (`monitor-retries`).
     RETRY_FAILED_MONITOR,
@@ -37,19 +38,19 @@ public enum Behavior {
     READ_HIDDEN_FAILURES,
     /// After a parameter has changed, a monitor with the new value can replace the restart (`on-change`).
     KEEP_AFTER_CHANGE,
-    /// Nothing is interrupted without consent: it is held where it runs, with what it needs (`on-move`, `on-drain`).
+    /// No resource is interrupted without consent. It is held on its node, with its needs (`on-move`, `on-drain`).
     HOLD_WITHOUT_CONSENT,
     /// No service is stopped for a mere preference (`on-preference`).
     IGNORE_MERE_PREFERENCES,
     /// Load is balanced only for a lasting gain, and not during a migration.
     BALANCE_CALMLY,
-    /// What a VM needs is ready before it arrives, and stops only after it has left.
+    /// The resources that a VM needs are ready before the VM arrives, and stop only after the VM has left.
     ORDER_AROUND_MIGRATIONS,
     /// A resource depends only on the clone or bundle instances that it uses.
     DEPEND_ON_USED_INSTANCES,
     /// A VM keeps running if a resource that it is colocated with is blocked or can't start.
     KEEP_BESIDE_BLOCKED,
-    /// No action waits forever for itself or for one that can't run.
+    /// No action waits forever for itself, or for an action that can't run.
     RESOLVE_STUCK_ACTIONS,
     /// Steps that plan verification objects to are left out, and the graph carries notes for the next plan.
     CHECK_PLAN,
@@ -57,7 +58,7 @@ public enum Behavior {
     KEEP_GUEST_NODES,
     /// An instance is promoted only after the probes of its clone.
     PROBE_BEFORE_PROMOTION,
-    /// A host shuts down only after its probes and after migrations to it.
+    /// A host shuts down only after its probes, and after the migrations to that host.
     WAIT_BEFORE_SHUTDOWN,
     /// A member of an unmanaged group or clone is left alone, because it could not start again.
     FOLLOW_UNMANAGED_PARENT,

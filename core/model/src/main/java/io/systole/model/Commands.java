@@ -74,7 +74,7 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
                 .collect(joining(" "));
     }
 
-    /// Returns the tool's command, or else one that needs neither pcs nor crmsh.
+    /// Returns the tool's command. If the tool has none, returns Systole's command, or else that of Pacemaker's tools.
     public String forTool(Tool tool) {
         String own =
                 switch (tool) {
@@ -91,7 +91,8 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
         return tool == Tool.PACEMAKER ? pacemaker : forTool(tool);
     }
 
-    /// Returns alternative lines that each make all the changes: Systole's own first, if it has a command for any of them.
+    /// Returns alternative shell lines, each of which makes all the changes. The line with Systole's commands comes first, if
+    /// Systole has a command for any of the changes.
     public static List<String> alternatives(List<Commands> all) {
         String own = all.stream().anyMatch(it -> !it.systole.isEmpty()) ? portable(all) : "";
         return Stream.of(

@@ -14,7 +14,7 @@ public record Limits(int bytes) {
     public static final int JSON_DEPTH = 30;
     public static final int JSON_REQUEST_BYTES = 100_000;
 
-    /// The maximum number of errors kept for a CIB, and likewise of warnings. Their text would outgrow the CIB itself.
+    /// The maximum number of errors kept for a CIB, and likewise of warnings. More messages could outgrow the CIB itself.
     public static final int MAX_PROBLEMS = 1000;
 
     /// The maximum nesting of archives and compressed files; a `.tar.gz` counts twice.

@@ -8,9 +8,8 @@ public record OperationKey(String resource, TaskName task, long intervalMillis) 
         "confirmed-post_notify", "confirmed-pre_notify", "post_notify", "pre_notify"
     };
 
-    /// Reads the interval, the task and the resource from the right, because resource names may contain
-    /// underscores. So do the tasks `migrate_to` and `migrate_from` and notifications. Empty if the text is not
-    /// such a key.
+    /// Parses a key from the right, because resource names may contain underscores. The tasks `migrate_to` and `migrate_from` and
+    /// notifications contain underscores too. Empty if the text is not such a key.
     public static Optional<OperationKey> parse(String text) {
         if (text.length() < 5) return Optional.empty();
         int last = text.lastIndexOf('_');

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// The Pacemaker release that a cluster runs. Its methods cover all differences between releases that matter to Systole.
 ///
-/// @param concurrentFencingBuiltIn whether it is a 2.x built with `default-concurrent-fencing`; only its programs reveal that
+/// @param concurrentFencingBuiltIn whether this is a 2.x built with `default-concurrent-fencing`; the CIB doesn't show that
 public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn) {
     private static final Version V2_1_5 = Version.parse("2.1.5");
     private static final Version V2_1_8 = Version.parse("2.1.8");
@@ -65,7 +65,7 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
         return release.below(V2_1_8);
     }
 
-    /// Whether `clone-node-max` above 1 makes a clone unique that does not set `globally-unique`.
+    /// Whether a clone without `globally-unique` is unique if its `clone-node-max` is above 1.
     public boolean infersUniqueClones() {
         return !release.below(V3);
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/// Computes the digest of the parameters that an operation ran with (`op-digest`), which reveals later changes of them.
+/// Computes the digest of the parameters that an operation ran with (`op-digest`), which reveals later parameter changes.
 ///
 /// MD5, in lower-case hex, of a space, an element `parameters` with its attributes sorted by name, and a line
 /// feed.

@@ -2,20 +2,21 @@ package io.systole.model;
 
 /// Encodes and decodes the notes for later plans that the scheduler stores in the number of a transition step.
 ///
-/// Pacemaker's controller records the number of the step with its result. That is all it keeps from the
-/// scheduler between two transitions. The scheduler chooses the numbers, so it writes the note into the digits
-/// above the sixth.
+/// Pacemaker's controller records the number of each step with the step's result, and keeps nothing else from the scheduler
+/// between two transitions. The scheduler chooses the numbers, so it writes the note into the digits above the sixth. For
+/// example, 2,000,017 is step 17: a migration that, if it fails, is the second failure in a row.
 ///
 /// | note | number |
 /// |---|---|
 /// | none | up to 499,999 |
 /// | how many live migrations to a host have failed in a row, including this one if it fails | 1,000,000 × failures more |
-/// | in a recurring monitor instead: the state of a monitor retry | 1,000,000 × its code more |
+/// | in a recurring monitor instead: the state of a monitor retry | 1,000,000 × the retry's code more |
 /// | the step checks a resource after its live migration, at an OCF check level | 1,000,000,000 + 1,000,000 × level more |
-/// | the step monitors a resource with its changed parameters | 2,100,000,000 + 1,000,000 × question more |
+/// | the step monitors a resource with its changed parameters | 2,100,000,000 + 1,000,000 × check number more |
 /// | the probe is repeated because another host has lost its history | 2,120,000,000 more |
 /// | beside any of these: the resource has not been started since its parameters changed | 500,000 more |
 public record StepNumber(int number, Note note) {
+    /// Added to the number if the resource has kept running after a change of its parameters.
     private static final int KEPT = 500_000;
     private static final int CHANGE_CHECK = 2_100_000_000;
     private static final int NOTE_UNIT = 1_000_000;
@@ -41,7 +42,7 @@ public record StepNumber(int number, Note note) {
             public static final int MOST_ALARMS = 3;
             public static final int MAX_RETRIES = 9;
 
-            /// Stands for all higher counts, too.
+            /// The highest value of `failures`. It stands for all higher counts, too.
             public static final int MANY_FAILURES = 23;
 
             /// Encodes the note as a number from 1 to 960.

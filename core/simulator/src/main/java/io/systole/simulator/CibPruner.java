@@ -9,8 +9,8 @@ import java.util.Set;
 
 /// Shrinks a CIB for faster simulations, by removing the histories of resources from nodes on which they do not run.
 ///
-/// Every node probes each resource once. In a large cluster, the results are nine tenths of the CIB, but they don't change what
-/// an event interrupts. Without them the nodes would be probed again, so probes are disabled.
+/// Every node probes each resource once. In a large cluster, the probe results are nine tenths of the CIB, but they don't affect
+/// which resources an event interrupts. Without the results the nodes would be probed again, so probes are disabled.
 public final class CibPruner {
     private CibPruner() {}
 

@@ -44,7 +44,7 @@ public final class NodeStateEditor {
         index(state);
     }
 
-    /// Indexes the histories by id. Old CIBs may have several histories with one id. The first gets the contents of all.
+    /// Indexes the histories by id. An old CIB may have several histories with one id; they are merged into the first.
     private void index(MutableElement mutable) {
         for (MutableElement child : mutable.children()) {
             if (!child.name().equals("lrm_resource")) {
@@ -127,7 +127,8 @@ public final class NodeStateEditor {
             historyList().children().removeIf(history -> history.has("id", resource));
     }
 
-    /// Gives each history new entries. Of those with the same id the last one counts. A history without entries is removed.
+    /// Replaces the entries of each history by the result of `rewrite`. Of new entries with the same id the last one counts. A
+    /// history without entries is removed.
     public void rewriteHistories(Function<Element, List<Element>> rewrite) {
         if (histories.isEmpty()) return;
         for (MutableElement mutable : List.copyOf(historyList().children())) {
@@ -142,7 +143,7 @@ public final class NodeStateEditor {
         record(names, operation, 0, expected, result);
     }
 
-    /// @param note the amount that the notes for later plans add to the step number
+    /// @param note the amount by which the scheduler's note for later plans raises the step number (see `StepNumber`)
     void record(
             List<String> names,
             RecordedOperation operation,
@@ -155,8 +156,9 @@ public final class NodeStateEditor {
                 history -> write(history, operation, note, expected, result));
     }
 
-    /// Writes as `crm_simulate` does: into the first history with one of the ids, unless several histories have that id. Otherwise,
-    /// the result is written to `fresh`, which is added or merged into the histories with its id.
+    /// Records a result as `crm_simulate` does. It goes into the history of the first of `names` that has exactly one history. If
+    /// no name has, the result is written to the empty history `fresh`, which is then added, or merged into a history with its
+    /// id.
     void record(List<String> names, Element fresh, Consumer<MutableElement> writer) {
         for (String name : names) {
             var found = histories.getOrDefault(name, List.of());

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /// Builds the history entries (`lrm_rsc_op`) that record the result of a simulated operation, as Pacemaker's controller does.
 ///
-/// @param entryId the id of the entry, unless it follows from the result
+/// @param entryId the id of the entry; empty if the id is derived from the result
 /// @param extra   further attributes, after the others
 public record RecordedOperation(
         OperationKey key, AgentName agent, Optional<String> entryId, Map<String, String> extra) {
@@ -65,7 +65,7 @@ public record RecordedOperation(
         return element.with("type", agent.type());
     }
 
-    /// Returns the entries for a result. Each replaces the one with its id.
+    /// Returns the history entries for a result. Each replaces an existing entry with the same id.
     public List<Element> entries(
             String node, TransitionKey transition, long call, AgentResult result) {
         boolean isPending = result.status() == ExecutionStatus.PENDING;
@@ -94,7 +94,7 @@ public record RecordedOperation(
         return entryIds(failed).stream().map(id -> entry.with("id", id)).toList();
     }
 
-    /// The failure of an operation that doesn't recur is its last result too.
+    /// A failed one-time operation gets two entries: as the last failure, and as the last result.
     private List<String> entryIds(boolean failed) {
         if (entryId.isPresent()) return List.of(entryId.get());
         if (key.intervalMillis() > 0) return List.of(failed ? id("last_failure") : key.toString());

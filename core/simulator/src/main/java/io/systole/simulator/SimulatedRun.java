@@ -158,7 +158,7 @@ final class SimulatedRun {
         return failure.isEmpty();
     }
 
-    /// A node that is reached through another one is identified by its name.
+    /// Returns the id of the step's node. A remote node, which is reached through a cluster node, has its name as its id.
     private static Optional<String> nodeId(Step step) {
         return step.router().isPresent()
                 ? Optional.of(nodeOf(step))

@@ -12,7 +12,7 @@ import java.util.SequencedMap;
 ///
 /// @param header   limits and timeouts of the whole transition, as attributes in their written order
 /// @param synapses the steps in their written order, numbered from 0
-/// @param hopeless steps that can't happen although others wait for them: a transition with any gets stuck
+/// @param hopeless steps that can't happen although other steps wait for them; any such step makes the transition get stuck
 public record TransitionGraph(
         SequencedMap<String, String> header, List<Synapse> synapses, List<Step> hopeless) {
     public TransitionGraph {

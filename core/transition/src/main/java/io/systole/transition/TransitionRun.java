@@ -106,8 +106,8 @@ public final class TransitionRun {
         if (settle(at, State.CONFIRMED)) for (int waiter : waiters.get(at)) removeInput(waiter);
     }
 
-    /// Records that the step has failed, which aborts the run. Steps of highest priority no longer wait for it, because they
-    /// report the end of an attempt, not its success.
+    /// Records that the step has failed, which aborts the run. Steps of highest priority no longer wait for the failed step,
+    /// because they report the end of an attempt, not its success.
     public void fail(int stepId) {
         int at = position(stepId);
         if (!settle(at, State.FAILED)) return;
@@ -143,6 +143,7 @@ public final class TransitionRun {
             if (!mayProceed(at)) ready.clear(at);
     }
 
+    /// Whether the step may still begin. After an abort, only pseudo-steps and steps of highest priority may.
     private boolean mayProceed(int at) {
         return !aborted
                 || hasHighestPriority(at)

@@ -11,7 +11,7 @@ import java.util.Optional;
 ///
 /// @param wanted    requested number of replicas
 /// @param count     actual number of replicas
-/// @param addresses the IP addresses, from replica 0 on; there may be fewer than replicas
+/// @param addresses the IP addresses, from replica 0 on; there may be fewer addresses than replicas
 public record BundleReplicas(int promotedMax, int wanted, int count, List<String> addresses) {
 
     /// @param container the attributes of `<docker>`, `<podman>` or `<rkt>`

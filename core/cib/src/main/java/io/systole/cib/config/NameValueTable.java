@@ -10,8 +10,9 @@ import java.util.Map;
 /// Merges name/value blocks into a table. The block with the highest score takes precedence; of equal scores, the one *later*
 /// in the CIB. Within a block, the first pair with a name counts.
 ///
-/// Entries that are already in the table are kept, so fill it from the source of highest precedence to the
-/// lowest. The value `#default` removes a name again, even if a source of higher precedence has set it.
+/// Entries that are already in the table are kept. So fill the table from the source of highest precedence (such as the
+/// resource) to the lowest (such as the defaults). The value `#default` removes a name again, even if a source of higher
+/// precedence has set it.
 public final class NameValueTable {
     private static final Comparator<NameValueBlock> BY_SCORE =
             Comparator.comparing(NameValueBlock::score).reversed();

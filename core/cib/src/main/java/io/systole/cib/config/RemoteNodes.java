@@ -29,7 +29,8 @@ public final class RemoteNodes {
                 .toList();
     }
 
-    /// Whether the implicit connection to a guest node is written out, as the newest `crm_simulate --save-output` does.
+    /// Whether the CIB contains the connection to a guest node as a primitive. The connection is usually implicit, but the newest
+    /// `crm_simulate --save-output` writes it out. `launcher` is the resource that runs the guest node.
     public static boolean hasSavedConnection(Element resources, String launcher, String guest) {
         return resources
                 .children("primitive")

@@ -66,7 +66,7 @@ public sealed interface ResourceDefinition extends Attributed {
             implements ResourceDefinition {}
 
     /// @param legacyMaster whether it was written as `master`, which means promotable
-    /// @param child        the primitive or group of which it runs copies
+    /// @param child        the primitive or group that is cloned
     record CloneDefinition(
             Map<String, String> attributes,
             List<NameValueBlock> metaAttributes,
@@ -75,13 +75,13 @@ public sealed interface ResourceDefinition extends Attributed {
             boolean legacyMaster,
             ResourceDefinition child)
             implements ResourceDefinition {
-        /// Limits `clone-max`, because every copy takes memory and time in each decision. A typing error could
-        /// otherwise create two billion copies.
+        /// Limits `clone-max`, because every instance takes memory and time in each decision. A typing error could otherwise
+        /// create two billion instances.
         public static final int MAX_INSTANCES = 2_000;
     }
 
     /// @param engine    one of [#ENGINES]
-    /// @param container attributes of that child element
+    /// @param container attributes of the engine's element, such as `<podman>`
     /// @param network   attributes of `network`, if there is one
     /// @param ports     attributes of each `port-mapping`
     /// @param mounts    attributes of each `storage-mapping`
@@ -97,8 +97,7 @@ public sealed interface ResourceDefinition extends Attributed {
             List<Map<String, String>> mounts,
             Optional<PrimitiveDefinition> primitive)
             implements ResourceDefinition {
-        /// Limits `replicas`, as {@link CloneDefinition#MOST_COPIES} limits copies. Lower, because every
-        /// replica may also be a node.
+        /// Limits `replicas`. Lower than [CloneDefinition#MAX_INSTANCES], because every replica may also be a node.
         public static final int MAX_REPLICAS = 100;
 
         public static final List<String> ENGINES = List.of("docker", "podman", "rkt");

@@ -5,8 +5,8 @@ import io.systole.model.LenientParser;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The mode in which the hosts run SBD (storage-based death), if they do. The CIB shows the daemon by `have-watchdog`, which
-/// Pacemaker sets itself, and a shared disk by the fence device that writes to it.
+/// The mode in which the hosts run SBD (storage-based death), if they do. Pacemaker sets the cluster option `have-watchdog` when
+/// the SBD daemon runs. A fence device such as `fence_sbd` shows that SBD also has a shared disk.
 public enum Sbd {
     NONE,
 

@@ -58,8 +58,8 @@ final class Attributes extends AbstractMap<String, String> {
         return ofNamesAndValues(copy);
     }
 
-    /// Names from the parser are mostly the same objects as the constants they are looked up by, so a search by
-    /// identity comes first. Only if it fails are all names compared, by their cached hash codes first.
+    /// Searches by identity first, because a name from the parser is usually the same object as the caller's string constant. If
+    /// that search fails, compares the cached hash codes and then the text.
     @SuppressWarnings("ReferenceEquality")
     private int indexOf(@Nullable Object name) {
         for (int i = 0; i < namesAndValues.length; i += 2) {

@@ -116,8 +116,8 @@ public final class Element implements Attributed {
                         Stream.of(this), children.stream().flatMap(Element::selfAndDescendants));
     }
 
-    /// Passes this element and all elements below it to the visitor, in document order. Like {@link
-    /// #everything}, but fast enough for a million elements.
+    /// Passes this element and all elements below it to the visitor, in document order. Like [#selfAndDescendants], but fast
+    /// enough for a million elements.
     public void visit(Consumer<Element> visitor) {
         visitor.accept(this);
         for (Element child : children) child.visit(visitor);

@@ -40,7 +40,7 @@ public record CibVersion(long adminEpoch, long epoch, long updates)
         return new CibVersion(adminEpoch, epoch + 1, 0);
     }
 
-    /// Whether at most one change lies between the two versions, so that a reader of both has missed none.
+    /// Whether this version is `older` or its direct successor, so that no change between the two was missed.
     public boolean follows(CibVersion older) {
         return equals(older)
                 || equals(older.next())

@@ -66,8 +66,8 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
                     throw new PatchMismatchException("nothing to create in " + path);
                 PatchedElement parent = path.in(root);
                 Element created = change.children().getFirst();
-                // Pacemaker may leave out that a comment is deleted if it creates the same one
-                // elsewhere.
+                // When a patch creates an equal comment elsewhere, Pacemaker may omit the
+                // deletion of the old comment.
                 if (parent.hasComment(created))
                     throw new PatchMismatchException("the same comment once more in " + path);
                 insertions.add(

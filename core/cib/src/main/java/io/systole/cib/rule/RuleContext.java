@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The inputs with which a rule of the CIB is evaluated. Without an agent or an operation, conditions on them fail. Without a
-/// node, all its attributes are missing.
+/// The inputs with which a rule of the CIB is evaluated. A condition on the agent or the operation fails if that input is
+/// empty. Without a node, all node attributes are missing.
 ///
 /// @param now          the effective time of the run
 /// @param node         attributes of the node

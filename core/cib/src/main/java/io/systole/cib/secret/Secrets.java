@@ -31,10 +31,11 @@ public final class Secrets {
                                     + ")=|--password\\s+)(?:\"[^\"]*\"|'[^']*'|[^,\\s]+)"),
                     Pattern.compile("(://[^/:@\\s]*:)[^/\\s]+(?=@)"));
 
-    /// The minimum length of a secret that is masked in free text. A shorter one would match within many words, which would
-    /// give it away.
+    /// The minimum length of a secret that is masked in free text. A shorter secret would match within many words, and the masked
+    /// words would give it away.
     private static final int SHORTEST_IN_TEXT = 4;
 
+    /// The names of the parameters that agents declare as private.
     private final Set<String> declared = new HashSet<>();
     private final List<Element> documents;
 

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// A failed service check, which marks a VM as unhealthy. Because histories are overwritten and deleted, it is stored in a
-/// meta-attribute of the VM: `TIME HOST OCCASION failed|not-checked OUTPUT`.
+/// A failed service check, which marks a VM as unhealthy. It is stored in a meta-attribute of the VM, because histories are
+/// overwritten and deleted. The format is `TIME HOST OCCASION failed|not-checked OUTPUT`.
 ///
 /// @param at     the time of the check, by the host's clock
 /// @param hasRun false if the check could not run
@@ -44,7 +44,7 @@ public record FailedCheck(
         output = output.replaceAll("\\p{Cc}", " ").strip();
     }
 
-    /// Parses the meta-attribute. Empty for a value that neither Systole nor its script has written.
+    /// Parses the meta-attribute. Empty for a value that neither Systole nor its script `check-guest` has written.
     public static Optional<FailedCheck> parse(String resource, String value) {
         String[] words = value.split(" ", 5);
         if (words.length < 4 || !words[0].matches("\\d{1,12}")) return Optional.empty();

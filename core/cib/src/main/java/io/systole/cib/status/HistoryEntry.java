@@ -185,7 +185,7 @@ public final class HistoryEntry implements Attributed {
 
     private StepNumber.Note readNote() {
         if (interval.isRecurring()) return StepNumber.noteInRecurring(step);
-        // Files that earlier versions of `simulate` have saved have notes as attributes.
+        // In files saved by earlier versions of `simulate`, the notes are attributes.
         if (isProbe() && attributes.containsKey("change-check"))
             return new StepNumber.Note.ChangeCheck((int) number("change-check", 0));
         if (attributes.containsKey("migration-check"))
@@ -193,7 +193,7 @@ public final class HistoryEntry implements Attributed {
         return StepNumber.noteIn(step);
     }
 
-    /// Whether the operation ran after a change of parameters, and before the next start.
+    /// Whether the operation ran after the resource's parameters were changed without a restart, and before its next start.
     public boolean isAfterKeptChange() {
         return StepNumber.isKept(step) || attributes.containsKey("change-kept");
     }
@@ -217,8 +217,8 @@ public final class HistoryEntry implements Attributed {
         return this;
     }
 
-    /// Applies the report only if the operation has failed without a timeout: an abort is reported beforehand, and may come too
-    /// late or have no effect.
+    /// Applies the report only if the operation has failed without a timeout. `systoled` reports an abort before it aborts the
+    /// migration, and the abort may come too late or have no effect.
     private HistoryEntry withFailureReason(String reason, MigrationReport it) {
         if (!hasFailed() || status == ExecutionStatus.TIMED_OUT.code()) return this;
         var changed = new LinkedHashMap<>(attributes);

@@ -19,9 +19,9 @@ public final class HistoryOrder {
         return inDocumentOrder.size() < 2 ? inDocumentOrder : sort(inDocumentOrder.reversed());
     }
 
-    /// Moves the failure of a recurring monitor to the end if it is the latest result. Such a monitor keeps the number of its
-    /// first call, so its failure would sort before probes and monitors that began later but reported earlier, and these would
-    /// cancel it.
+    /// Moves the failure of a recurring monitor to the end if that failure is the latest result. A recurring monitor keeps the
+    /// call id of its first run. Its failure would therefore sort before probes and monitors that have a higher call id but
+    /// reported earlier, and their results would hide the failure.
     public static List<HistoryEntry> withLateFailureLast(List<HistoryEntry> sorted) {
         for (int at = 0; at < sorted.size() - 1; at++) {
             HistoryEntry failure = sorted.get(at);
@@ -121,8 +121,8 @@ public final class HistoryOrder {
         return 0;
     }
 
-    /// Compares two entries of which one is still pending. That is the later one if both belong to the same transition or to
-    /// different clusters.
+    /// Compares two entries of which one is still pending. The pending entry is the later one if both belong to the same
+    /// transition or to different clusters.
     private static int byTransition(HistoryEntry a, HistoryEntry b) {
         var keyOfA = keyOf(a);
         var keyOfB = keyOf(b);

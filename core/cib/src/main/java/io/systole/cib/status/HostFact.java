@@ -21,7 +21,7 @@ public sealed interface HostFact {
 
     /// The VM can't run on the host.
     ///
-    /// @param subject the file, the bridge or the other name
+    /// @param subject the missing file or bridge, or the name of the other domain
     record Unfit(String resource, Defect defect, String subject) implements HostFact {
         /// @param where such as "there" or "on kvm4"
         public String describe(String where) {
@@ -43,7 +43,8 @@ public sealed interface HostFact {
         FILE_MISSING,
         BRIDGE_MISSING,
 
-        /// Not reported by a host: it must survive the loss of the host, so it is stored in [DefinitionVersion#OUTDATED_HOSTS].
+        /// The host lacks the current definition. This fact must survive the loss of the host, so it is stored in
+        /// [DefinitionVersion#OUTDATED_HOSTS] instead of the host's attribute.
         DEFINITION_OUTDATED;
 
         /// Whether the VM may work anyway: a guest may run without a disk that was detached, or a bridge that is isolated on
@@ -57,7 +58,7 @@ public sealed interface HostFact {
         }
     }
 
-    /// The hypervisor runs the VM, although the cluster doesn't know that, or another host runs it too.
+    /// The host's hypervisor runs the VM, and either the cluster doesn't know that or another host runs the VM too.
     ///
     /// @param isHidden whether the agent can't find the guest, because the definition is missing or names another domain
     /// @param seen     when the guest was seen, by the host's clock

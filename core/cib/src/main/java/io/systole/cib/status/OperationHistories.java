@@ -92,7 +92,7 @@ public final class OperationHistories {
         return only(resource, route.target(), Task.MIGRATE_FROM, "migrate_source", route.source());
     }
 
-    /// Returns the arrival that belongs to this departure: one by the same route that is not older.
+    /// Returns the `migrate_from` entry that belongs to this `migrate_to`: it has the same route, and is not older.
     public Optional<HistoryEntry> arrivalOf(RecordedMigration departure) {
         return departure
                 .route()

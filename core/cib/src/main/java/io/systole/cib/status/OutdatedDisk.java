@@ -5,8 +5,9 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A disk whose image in a VM's definition is not the one that the guest writes to, as after a snapshot. It is stored in the
-/// meta-attribute [#ATTRIBUTE], which survives the loss of the VM's host: `TARGET DEFINED USED`, several separated by `|`.
+/// A disk for which the VM's definition names one image while the guest writes to another, as after a disk snapshot. Such disks
+/// are stored in the meta-attribute [#ATTRIBUTE], which survives the loss of the VM's host. The format is `TARGET DEFINED USED`,
+/// with `|` between disks.
 ///
 /// @param target  the device in the guest, such as `vda`
 /// @param defined the image that the definition names

@@ -11,11 +11,11 @@ import java.util.Optional;
 ///
 /// @param resource the resource's id in the histories
 /// @param host     the node that recorded the entry
-/// @param route    empty if the entry doesn't name both nodes; then only its own host is known
+/// @param route    empty if the entry doesn't name both nodes; then only `host` is known
 public record RecordedMigration(
         String resource, String host, Optional<MigrationRoute> route, HistoryEntry entry) {
 
-    /// Returns empty for other operations, and for an entry that names another node than the one that recorded it.
+    /// Returns empty if the entry is not a migration, or if its route names another node in place of the recording host.
     static Optional<RecordedMigration> of(String resource, String host, HistoryEntry entry) {
         if (!entry.task().isMigration()) return Optional.empty();
         return Optional.of(new RecordedMigration(resource, host, entry.route(), entry))
@@ -35,8 +35,8 @@ public record RecordedMigration(
         return entry.hasFailed();
     }
 
-    /// Whether the policy `continuity` has planned the migration. The cluster option doesn't prove that: Pacemaker's scheduler
-    /// ignores it.
+    /// Whether the policy `continuity` has planned the migration. The cluster option `scheduling-policy` doesn't prove that,
+    /// because Pacemaker's scheduler ignores the option.
     public boolean isPlannedByContinuity() {
         return entry.note() instanceof StepNumber.Note.MigrationFailures;
     }

@@ -52,8 +52,8 @@ public record ResourceHistory(Map<String, String> attributes, List<HistoryEntry>
                 .orElse(List.of());
     }
 
-    /// Whether the history only says that a probe has not found the resource, as expected. In a large cluster, nine histories
-    /// in ten do.
+    /// Whether the history only says that a probe has not found the resource, as expected. In a large cluster, nine histories in
+    /// ten say only that.
     public boolean isOnlyAbsence() {
         if (entries.size() != 1) return false;
         HistoryEntry only = entries.getFirst();

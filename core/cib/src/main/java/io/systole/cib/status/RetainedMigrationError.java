@@ -4,9 +4,9 @@ import io.systole.cib.document.Element;
 import io.systole.model.StepNumber;
 import java.util.Optional;
 
-/// Looks up the error of a failed migration after its history entry is gone. That entry is deleted after its backoff, so a
-/// second copy of the [MigrationReport.Failed] is kept under the key `RESOURCE>TARGET>KEY`. The copy is valid for as long as
-/// the probe that followed on the target is recorded.
+/// Looks up the error of a failed migration after its history entry is gone. The entry is deleted when the backoff ends, so
+/// `systoled` keeps a second copy of the [MigrationReport.Failed] under the key `RESOURCE>TARGET>TRANSITION-KEY`. After the
+/// failure, the scheduler probes the VM on the target. The copy is valid for as long as that probe is recorded.
 public final class RetainedMigrationError {
     /// The probe on the target is planned within this many transitions after the failure.
     private static final int TRANSITIONS = 5;
@@ -29,8 +29,8 @@ public final class RetainedMigrationError {
         return found;
     }
 
-    /// Whether the probe that followed the migration is still recorded. It has the same note as the migration: the number of
-    /// failures in a row. Returns false for any other kind of key.
+    /// Whether the probe that followed the migration is still recorded. The probe is recognized by the note in its [StepNumber],
+    /// which equals the migration's note: the number of failures in a row. Returns false for a key that [#key] has not made.
     public static boolean isValid(String key, OperationHistories histories) {
         String[] parts = key.split(">", 3);
         if (parts.length < 3) return false;

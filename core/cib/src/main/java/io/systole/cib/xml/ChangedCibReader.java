@@ -12,7 +12,7 @@ import java.util.Optional;
 final class ChangedCibReader {
     private ChangedCibReader() {}
 
-    /// Returns empty if more has changed, or if an `id-ref` may lead from one part into the other.
+    /// Returns empty if more has changed, or if an `id-ref` may link the shared sections with the changed ones.
     static Optional<Cib> read(Element root, Cib original) {
         if (original.hasReferences()
                 || !root.attribute("validate-with").equals(original.attribute("validate-with"))

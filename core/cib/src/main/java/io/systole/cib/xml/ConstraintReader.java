@@ -48,8 +48,8 @@ final class ConstraintReader {
         return location.children("rule").map(blocks::rule).toList();
     }
 
-    /// Reads the resource sets. A reference that can't be resolved ends the list. After one that can, the list continues with
-    /// the sets that follow the *referenced* set, as in Pacemaker.
+    /// Reads the resource sets. An `id-ref` that can't be resolved ends the list. After a resolved `id-ref`, the list continues
+    /// with the sets that follow the *referenced* set, as in Pacemaker.
     private List<ResourceSet> sets(Element constraint) {
         if (constraint.child("resource_set").isEmpty()) return List.of();
         var sets = new ArrayList<ResourceSet>();

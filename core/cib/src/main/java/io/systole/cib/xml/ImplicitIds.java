@@ -13,8 +13,8 @@ import java.util.Set;
 
 /// Refuses a CIB in which an implicit resource has the id of another resource.
 ///
-/// Guest nodes and bundles imply resources that are not written in the CIB, so Pacemaker's schema does not keep their ids
-/// unique. History and actions name a resource only by its id: with two of them, no plan can determine which one runs.
+/// Guest nodes and bundles imply resources that are not written in the CIB, so Pacemaker's schema does not keep their ids unique.
+/// Histories and actions name a resource only by its id. If two resources share an id, no plan can determine which one runs.
 final class ImplicitIds {
     private static final Set<String> RESOURCES =
             Set.of("primitive", "group", "clone", "master", "bundle");
@@ -89,7 +89,7 @@ final class ImplicitIds {
         }
     }
 
-    /// A bundle avoids the id of an earlier resource for its node, as in Pacemaker.
+    /// Whether an earlier resource in the CIB has this id. As in Pacemaker, a bundle does not use such an id for its node.
     private boolean isConfigured(String id) {
         Owner owner = owners.get(id);
         return owner != null && owner.implied().isEmpty();

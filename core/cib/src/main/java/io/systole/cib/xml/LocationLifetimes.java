@@ -56,8 +56,8 @@ final class LocationLifetimes {
         return location.attribute("role").map(role -> rule.with("role", role)).orElse(rule);
     }
 
-    /// Joins the location's rule and those of its lifetime by `and`, in a rule with the score and role of the
-    /// first.
+    /// Joins the location's rule and the rules of its lifetime by `and`. The result has the score and role of the location's
+    /// rule.
     private static Element limited(Element rule, List<Element> lifetimes) {
         if (lifetimes.isEmpty()) return rule;
         var all = new ArrayList<Element>();

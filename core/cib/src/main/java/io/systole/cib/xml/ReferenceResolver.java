@@ -35,7 +35,7 @@ public final class ReferenceResolver {
     private final boolean namesOfReferencesCount;
     private @Nullable Map<Key, List<Place>> index;
 
-    /// @param original the CIB before its schema upgrade, which determines whether names of references count
+    /// @param original the CIB before its schema upgrade, which determines [#namesOfReferencesCount()]
     ReferenceResolver(Element root, Element original) {
         this.root = root;
         this.namesOfReferencesCount =

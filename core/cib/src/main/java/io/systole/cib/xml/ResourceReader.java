@@ -132,8 +132,8 @@ final class ResourceReader {
                 blocks.blocks(op, "instance_attributes"));
     }
 
-    /// Returns the resource's own operations, then those of the template, except for those with the same name and role. A
-    /// resource whose operations are a reference inherits none.
+    /// Returns the resource's own operations, then the template's. An own operation overrides the template's operations with the
+    /// same name and role. A resource whose `operations` element is an `id-ref` inherits none.
     private List<OperationDefinition> merged(Element element, Template template) {
         var own = element.child("operations");
         if (own.isEmpty()) return template.operations;

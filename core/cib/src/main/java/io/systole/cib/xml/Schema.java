@@ -22,8 +22,8 @@ final class Schema {
     static final Version V3_0 = Version.parse("3.0");
     static final Version V4_0 = Version.parse("4.0");
 
-    /// The elements that resources and constraints consist of. A newer schema may add another kind, and skipping it would stop
-    /// the resources that it describes.
+    /// The elements that resources and constraints consist of. A newer schema may add another element. A CIB with such an element
+    /// is refused, because skipping the element would stop the resources that it describes.
     private static final Set<String> KNOWN_ELEMENTS =
             Set.of(
                     ("resources primitive template group clone master bundle docker podman rkt network"

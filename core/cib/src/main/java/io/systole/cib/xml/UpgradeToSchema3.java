@@ -70,8 +70,8 @@ final class UpgradeToSchema3 {
         return withDefaults(upgraded, "op_defaults", operationDefaults);
     }
 
-    /// Puts the blocks before those of the section, because among blocks with equal scores the later one takes precedence. A
-    /// section that exists but is empty stays empty, because Pacemaker's upgrade loses the blocks then.
+    /// Adds the blocks of defaults before the section's own blocks, because among blocks with equal scores the later one takes
+    /// precedence. A section that exists but is empty stays empty, because Pacemaker's upgrade loses the blocks in that case.
     private static Element withDefaults(
             Element configuration, String section, List<Element> blocks) {
         boolean isThereButEmpty =
@@ -125,7 +125,7 @@ final class UpgradeToSchema3 {
         return upgraded;
     }
 
-    /// Builds a block of defaults with the rule and the score of the cluster options that they came from.
+    /// Builds a block of defaults from the pairs, with the rule and the score of the block of cluster options that held them.
     private static Element defaults(Element properties, List<Element> pairs) {
         var children = new ArrayList<Element>();
         properties.child("rule").ifPresent(children::add);
@@ -205,7 +205,7 @@ final class UpgradeToSchema3 {
         };
     }
 
-    /// @param required collects what a start or promotion requires, which becomes a meta-attribute of the resource
+    /// @param required collects the `requires` of a start or promotion, which becomes a meta-attribute of the resource
     private static Element operation(Element original, List<Element> required) {
         boolean isStart = Set.of("start", "promote").contains(original.attribute("name", ""));
         var settings = new ArrayList<Element>();

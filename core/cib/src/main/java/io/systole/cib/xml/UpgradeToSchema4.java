@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Upgrades a CIB's configuration to schema 4.0. It converts `master` for promotable clones, several rules and a `lifetime` in
-/// one location, and ping nodes, and removes obsolete agent classes. Features that the cluster's Pacemaker still supports are
-/// kept.
+/// Upgrades a CIB's configuration to schema 4.0. It converts `master` elements, ping nodes, and locations with several rules or a
+/// `lifetime`. It removes resources of obsolete agent classes. Features that the cluster's Pacemaker still supports are kept.
 final class UpgradeToSchema4 {
     private static final Map<String, String> OPTIONS =
             Map.of(

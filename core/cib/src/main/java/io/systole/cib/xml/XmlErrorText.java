@@ -21,8 +21,8 @@ final class XmlErrorText {
             Pattern.compile("Duplicate attributes? \"([^\"]*)\"");
     private static final Pattern UNBOUND = Pattern.compile("[Uu]nbound namespace prefix '([^']*)'");
 
-    /// The parser's errors for bytes that are not UTF-8. It decodes some of them to codes that are not
-    /// characters, and complains about those.
+    /// Matches the parser's errors for bytes that are not UTF-8. The parser decodes some such bytes to illegal characters, and
+    /// then reports those characters.
     private static final Pattern NOT_UTF_8 =
             Pattern.compile(
                     "Invalid UTF-8|Illegal XML character .*code (12[89]|1[3-9]\\d|2\\d\\d|5[5-7]\\d{3} / 0xd)");

@@ -192,8 +192,8 @@ public final class XmlTreeReader {
             return Math.max(1, in.getLocation().getLineNumber());
         }
 
-        /// The parser does not count blank lines before the root element. If anything precedes it, the line on
-        /// which its start tag ends is used.
+        /// Returns the line of the root element. The parser does not count blank lines before the root. So if anything precedes
+        /// the root, this returns the line on which the root's start tag ends.
         private static int rootLine(XMLStreamReader2 in) {
             boolean first = line(in) == 1 && in.getVersion() == null;
             int end = in.getLocationInfo().getCurrentLocation().getLineNumber();

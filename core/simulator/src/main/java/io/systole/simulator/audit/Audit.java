@@ -33,10 +33,10 @@ import java.util.stream.Stream;
 /// `systole audit` and `systole doctor`.
 ///
 /// @param policy   the policy in force
-/// @param trials   one impact for each policy, event and host; none if the cluster recovers nothing as it is
+/// @param trials   one impact for each policy, event and host; empty if the cluster can't recover anything, as without quorum
 /// @param findings the findings under the policy in force, the worst first
 /// @param absent   hosts that were not simulated, because they are not in service
-/// @param down     resources about which the simulations show nothing, because they should run and do not
+/// @param down     resources that should run but don't, so that the simulations show nothing about them
 public record Audit(
         Policy policy,
         List<EventImpact> trials,
@@ -114,8 +114,8 @@ public record Audit(
                 .toList();
     }
 
-    /// Simulates the same event under `continuity`. If that is only for comparison, skips the hosts for which nothing can
-    /// improve, because a large cluster has many hosts.
+    /// Simulates the event of `other` under `continuity`. To save time in a large cluster, reuses `other` if it shows nothing
+    /// that `continuity` could improve. Drains and losses are always simulated if `continuity` is the policy in force.
     private static EventImpact continuityImpact(
             EventImpact other, EventSimulator events, Policy inForce) {
         boolean mayDiffer =
@@ -135,7 +135,7 @@ public record Audit(
                 .toList();
     }
 
-    /// Returns the unexpected outages of an event that a fix avoids. Only these are needless.
+    /// Returns the unexpected outages of an event for which a fix was found.
     public List<Outage> avoidable(EventImpact impact) {
         return impact.surprises().stream()
                 .filter(outage ->
@@ -148,7 +148,8 @@ public record Audit(
                 .toList();
     }
 
-    /// The key that groups interruptions into one finding: they begin with the same resource or group.
+    /// The key of one finding. Interruptions belong together if they have the same event and effect, and the same resource or
+    /// group as their root cause.
     private record Origin(HostScenario event, String root, Effect effect) {}
 
     /// The effect of one simulated event on one resource.
@@ -228,7 +229,7 @@ public record Audit(
                 .toList();
     }
 
-    /// A finding, with the effects of the simulated event that hits most of its resources.
+    /// A finding, with its harms on the host where the event affects the most resources.
     private record Case(AuditFinding finding, List<Harm> worst) {
         static Case of(Origin origin, List<Harm> harms) {
             var byHost =
@@ -254,7 +255,7 @@ public record Audit(
                     worst);
         }
 
-        /// Adds a fix that helps all these resources, or else one that helps the last of them.
+        /// Returns the finding with a fix for all resources in `worst`, or else with a fix for the last of them.
         AuditFinding advised(EventSimulator events) {
             EventImpact impact = worst.getFirst().trial();
             Schedule schedule = events.schedule(impact.host(), impact.event(), impact.policy());

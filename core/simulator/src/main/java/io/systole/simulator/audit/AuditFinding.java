@@ -6,16 +6,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// A finding of an [Audit]: the interruptions that begin with the same resource, collected over all hosts.
+/// A finding of an [Audit]: the interruptions that have the same resource as their root cause, collected over all hosts.
 ///
-/// @param root      the resource with which they begin, without an instance number
+/// @param root      the resource that is the root cause, without an instance number
 /// @param because   the causes, for the first of the resources
 /// @param cause     the causes without the event itself
-/// @param rules     the constraints through which the others follow
-/// @param hosts     the hosts whose drain or loss causes them
+/// @param rules     the constraints through which the root's interruption spreads to the other resources
+/// @param hosts     the hosts whose drain or loss causes the interruptions
 /// @param resources the resources that would be interrupted
-/// @param effect    what becomes of them
-/// @param remedy    the fix that would avoid them
+/// @param effect    what happens to the resources
+/// @param remedy    the fix that would avoid the interruptions
 public record AuditFinding(
         HostScenario event,
         String root,
@@ -57,7 +57,7 @@ public record AuditFinding(
 
     /// A remedy, and its effect in a simulation.
     ///
-    /// @param avoided how many interruptions it avoids, in the simulated event with the most of them
-    /// @param of      how many there are without it
+    /// @param avoided how many interruptions the fix avoids, on the host whose event causes the most
+    /// @param of      how many interruptions that event causes without the fix
     public record Tried(Fix fix, int avoided, int of) {}
 }

@@ -14,8 +14,8 @@ import java.util.List;
 /// The simulated impact of the drain, loss or return of one host under one policy.
 ///
 /// @param outages     all interruptions, except for those that happen without the event too
-/// @param surprises   the outages that an administrator would not expect: on other hosts, of resources that can migrate live,
-///                    or permanent ones
+/// @param surprises   the outages that an administrator would not expect, because they are on other hosts, are permanent, or
+///                    hit a resource that can migrate live
 /// @param stays       resources that would stay on a host that is drained
 /// @param unpromoted  promotable resources that would be left without a promoted instance
 public record EventImpact(

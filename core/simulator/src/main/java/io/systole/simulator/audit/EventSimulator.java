@@ -32,7 +32,7 @@ final class EventSimulator {
     private final Cib cib;
     private final Instant present;
 
-    /// The plan without any event, by policy. Resources that are interrupted even then don't count.
+    /// The plan without any event, by policy. Outages in that plan are not blamed on an event.
     private final Map<Policy, Baseline> baseline = new HashMap<>();
 
     private record Baseline(Observation state, List<Outcome> outcomes, List<String> promoted) {
@@ -81,7 +81,7 @@ final class EventSimulator {
         return Simulation.schedule(cib, List.of(), policy, present);
     }
 
-    /// Returns the resources that should run, but have no copy that runs both now and after the plan that is due.
+    /// Returns the resources that should run, but of which no instance runs both before and after the plan without an event.
     List<String> down(Policy policy) {
         Observation state = baseline(policy).state();
         var up =

@@ -43,8 +43,9 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
             NodeName host, Schedule plan, Observation before, List<String> promoted, Reach reach) {
         var forecast = new TransitionForecast(plan);
         Map<String, Outage> outages = firstOutages(host, plan, before);
-        // A resource that the first transition leaves down may start in a later one. One that uses
-        // an instance on another host is stopped only after that host has been fenced.
+        // Later transitions matter in two ways. A resource that the first one leaves down may start
+        // later. A resource that uses a clone instance on the lost host stops only after the
+        // fencing.
         if (reach == Reach.UNTIL_AT_REST
                 && (outages.values().stream().anyMatch(it -> staysDown(it, host))
                         || !promoted.isEmpty()
@@ -53,8 +54,8 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
                 List.copyOf(outages.values()), EventImpact.Unpromoted.among(promoted, forecast));
     }
 
-    /// Returns the impact of the first plan after hosts were lost, including all resources that ran on them. Each command
-    /// counts these outages.
+    /// Returns the impact of the first plan after hosts were lost, including all resources that ran on the lost hosts. All of
+    /// Systole's commands count these same outages.
     public static ImpactReport impact(Schedule plan, Observation before) {
         ImpactReport impact = plan.impact();
         var all = new LinkedHashSet<>(impact.impacts());
@@ -81,8 +82,9 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
         return outages;
     }
 
-    /// Creates the outage of a resource that ran on the host, but that no step interrupts. Without fencing the plan takes it
-    /// for stopped, and may start it. With fencing it is blocked or in doubt, and only a later plan can show that it runs.
+    /// Creates the outage of a resource that ran on the lost host, but that no step interrupts. Without fencing, the plan assumes
+    /// that the resource has stopped, and may start it. With fencing, the resource is blocked or in doubt, and only a later plan
+    /// can show that it runs.
     private static Outage unplanned(Why why, NodeName host, boolean isFenced) {
         Outcome it = why.outcome();
         String because = Cause.inBrief(why.causes());
@@ -107,7 +109,7 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
                 && !host.isSame(outage.resource());
     }
 
-    /// Whether some node lacks an instance that another one has.
+    /// Whether some clone runs on only some of the nodes.
     private static boolean hasUnevenClones(Observation cluster) {
         return cluster.nodes().stream().map(it -> clonesOn(it, cluster)).distinct().count() > 1;
     }
@@ -119,8 +121,8 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
                 .collect(Collectors.toSet());
     }
 
-    /// Follows the later transitions: corrects where each resource ends up, and adds those that stop later for good. Leaves
-    /// instances as they are, because their numbers change from plan to plan.
+    /// Updates the outages from the later transitions: corrects where each resource ends up, and adds the resources that stop
+    /// later for good. The outages of clone instances stay unchanged, because instance numbers change from plan to plan.
     private static void follow(
             NodeName host, TransitionForecast forecast, Map<String, Outage> outages) {
         var later = new HashMap<String, Outage>();
@@ -133,7 +135,7 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
             // In a simulation a remote node is back as soon as it has been fenced.
             if (host.isSame(end.id()) || end.nodes().contains(host)) continue;
             Optional<NodeName> node = end.nodes().stream().findFirst();
-            // It has not been recovered if the cluster may not act on it, or does not become idle.
+            // A resource is not recovered if it is unmanaged, or if the cluster never becomes idle.
             if (node.isPresent() && (!end.managed() || last.graph().hasWork())) continue;
             if (node.isEmpty() && later.containsKey(end.id()))
                 outages.putIfAbsent(end.id(), later.get(end.id()));
@@ -145,7 +147,7 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
         return !InstanceName.base(resource).equals(resource);
     }
 
-    /// Returns the resources that give way to a higher priority, and those that stop with them.
+    /// Returns the resources that are displaced by resources of higher priority, and the resources that stop with them.
     public List<String> displaced() {
         var roots =
                 outages.stream()

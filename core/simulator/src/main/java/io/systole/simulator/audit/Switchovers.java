@@ -12,8 +12,9 @@ import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.Simulation;
 import java.util.Optional;
 
-/// Swaps the promotion scores after a simulated switchover, as a real agent would: it gives the new primary the score of the
-/// old one. No agent runs in a simulation, so the role would otherwise seem to move back as soon as the old primary returns.
+/// Swaps the promotion scores after a simulated switchover, in which the promoted role moves to another node. A real agent gives
+/// the new primary the score of the old primary. No agent runs in a simulation, so without the swap the role would seem to move
+/// back as soon as the old primary returns.
 final class Switchovers {
     private Switchovers() {}
 
@@ -35,7 +36,7 @@ final class Switchovers {
     private static Element exchanged(Element root, String name, NodeName one, NodeName other) {
         Optional<String> first = value(root, one, name);
         Optional<String> second = value(root, other, name);
-        // A switchover that the scores themselves ask for has no such effect.
+        // Swap only if the old primary has the higher score. Otherwise the role won't move back.
         boolean isHigher =
                 first.flatMap(Score::parse)
                         .flatMap(own ->

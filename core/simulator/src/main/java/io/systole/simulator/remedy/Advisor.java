@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /// Finds fixes: changes of the cluster that would alter a plan, confirmed by simulation. All advice to change the cluster comes
 /// from here, and has passed the [RemedyFilter].
 ///
-/// Each simulation costs as much as a decision of the scheduler, so a larger cluster gets fewer of them. Not thread-safe.
+/// Each simulation costs as much as a decision of the scheduler, so a larger cluster gets fewer simulations. Not thread-safe.
 public final class Advisor {
     private static final int MOST_PLANS = 40;
     private static final int FEWEST_PLANS = 4;
@@ -44,6 +44,8 @@ public final class Advisor {
     private final RemedySimulator simulator;
     private final RemedyFilter filter;
     private final int budget;
+
+    /// The nodes that run resources before the plan.
     private final Set<NodeName> occupied;
     private final Map<List<Object>, Optional<Fix>> known = new HashMap<>();
 
@@ -68,8 +70,8 @@ public final class Advisor {
         return schedule;
     }
 
-    /// Returns an advisor for the plan after a what-if event, such as a drain. A fix is applied to the cluster as it is, so it
-    /// has to pass the filter there as well.
+    /// Returns an advisor for the plan after a what-if event, such as a drain. The operator applies a fix before that event, so
+    /// the fix must pass the filter both with and without the event.
     public Advisor forWhatIf(Schedule other) {
         var whatIf = new RemedySimulator(other);
         return new Advisor(whatIf, new RemedyFilter(simulator, whatIf));
@@ -142,8 +144,8 @@ public final class Advisor {
         return kinds.size() > 1 ? String.join(" ", kinds) : held.kind();
     }
 
-    /// Returns a fix that reaches the goal. Ending a drain in progress is advised only for resources that it would leave
-    /// stopped, and only if nothing else helps.
+    /// Returns a fix that reaches the goal. Ending a drain in progress is advised only if the drain would leave the resource
+    /// stopped, and nothing else helps.
     public Optional<Fix> fix(Goal goal) {
         if (goal.avoidsInterruption() || goal instanceof Goal.Leaves) return fix(goal, occupied);
         var draining =
@@ -154,7 +156,7 @@ public final class Advisor {
         return fix(goal, draining).or(() -> fix(goal, Set.of()));
     }
 
-    /// @param given nodes whose drain or loss is the premise of the query, so that no fix may undo it
+    /// @param given nodes whose drain or loss the query assumes; no fix may undo that drain or loss
     public Optional<Fix> fix(Goal goal, Set<NodeName> given) {
         if (goal.isMet(plan)) return Optional.empty();
         return known.computeIfAbsent(
@@ -169,7 +171,7 @@ public final class Advisor {
                                 .run());
     }
 
-    /// Simulates a change that the caller proposes, such as a diagnostic, and returns it as a fix if it passes the filter.
+    /// Simulates a change that a caller such as a diagnostic proposes. Returns the change as a fix if it passes the filter.
     public Optional<Fix> confirm(Function<RemedyFactory, Stream<Remedy>> proposal) {
         return confirm(Goal.none(), proposal);
     }
@@ -214,6 +216,7 @@ public final class Advisor {
                 .map("When the maintenance ends, %s."::formatted);
     }
 
+    /// Returns what to do if quorum is lost and the missing host stays off.
     private Optional<String> withoutOtherHost(Why why) {
         return Cause.reasons(why.causes()).stream()
                 .flatMap(it ->
@@ -227,8 +230,8 @@ public final class Advisor {
         return GOALS * budget - simulator.plans();
     }
 
-    /// Derives the goal that an operator who asks about this outcome would have. Empty if there is no problem, or the harm is
-    /// done.
+    /// Derives the goal that an operator who asks about this outcome would have. Empty if there is no problem, or if it is too
+    /// late to avoid the harm.
     public Optional<Goal> goal(Why why) {
         Outcome it = why.outcome();
         String name = it.name();

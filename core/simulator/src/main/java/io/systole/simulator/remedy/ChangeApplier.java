@@ -203,6 +203,7 @@ final class ChangeApplier {
                         .toList());
     }
 
+    /// Whether a clean-up of the resource deletes this history or failure attribute.
     private static boolean isForgotten(Element element, String resource) {
         if (element.is("lrm_resource"))
             return isOf(element.id(), resource)
@@ -236,7 +237,7 @@ final class ChangeApplier {
                 || name.startsWith(resource + "#");
     }
 
-    /// Sets the value in the first block without a rule, unless another one has it.
+    /// Sets the pair in a block without a rule: in the first such block that has the name, or else in the first such block.
     private static Element pair(Element owner, String kind, String name, String value) {
         Predicate<Element> isPlain =
                 block ->

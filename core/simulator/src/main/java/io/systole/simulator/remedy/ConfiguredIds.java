@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Looks up the resources, constraints and nodes of a reason in the CIB, so that remedies can name them in commands. Commands
-/// accept only configured ids, and not every command accepts all of them.
+/// Looks up in the CIB the resources, constraints and nodes that a reason mentions, so that remedies can name them in commands.
+/// Commands accept only configured ids, not instance names such as `db:0`, and some commands accept only certain kinds of
+/// resource.
 final class ConfiguredIds {
     private final Cib cib;
     private final ConfiguredResources effective;
@@ -61,7 +62,7 @@ final class ConfiguredIds {
         return effective.isVm(name);
     }
 
-    /// Whether all of the resource consists of agents that set health attributes.
+    /// Whether each primitive in the resource has an agent that sets health attributes.
     boolean reportsHealth(String name) {
         return resources().find(name).isPresent()
                 && resources().primitives(name).stream().allMatch(it -> it.agent().reportsHealth());
@@ -71,7 +72,7 @@ final class ConfiguredIds {
         return section("constraints").filter(it -> it.id().equals(id)).findFirst();
     }
 
-    /// Returns the members of an ordering's sets that wait for another one.
+    /// Returns the resources in an ordering's sets that wait for an earlier resource.
     List<String> laterInSets(Element order) {
         var sets = order.children("resource_set").toList();
         if (sets.isEmpty()) return List.of();

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param result       the outcomes of the resources that were asked about
 /// @param besides      the other changes that happen only with the fix
 /// @param interrupted  the resources that are stopped or demoted because of the fix itself
-/// @param later        those that are stopped or demoted only when the what-if event occurs
+/// @param later        the resources that are stopped or demoted only when the what-if event occurs
 /// @param untriedHosts the number of hosts whose drain was not simulated, because the cluster is too large
 public record Consequences(
         List<Outcome> result,

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Rejects remedies that would break a colocation, lift another ban, or override the scores that programs such as agents have
-/// set. This part of [RemedyFilter] compares the effects of the constraints with and without the remedies.
+/// Rejects remedies that would break a colocation, lift a ban that they don't target, or override the scores set by programs such
+/// as agents. This part of [RemedyFilter] compares the effects of the constraints with and without the remedies.
 record ConstraintGuard(
         ConfiguredIds configured, ConstraintEffects original, List<Remedy> remedies) {
     boolean rejects(ConstraintEffects simulated) {
@@ -34,12 +34,13 @@ record ConstraintGuard(
                 || (!isRepair() && losesProgramScore(simulated));
     }
 
-    /// A repair or a wait lets the programs change their own attributes.
+    /// Whether a remedy is a repair or a wait. After either, agents and fence handlers may change their own attributes.
     private boolean isRepair() {
         return remedies.stream().anyMatch(Remedy::isRepair);
     }
 
-    /// An optional colocation must stay met if it was. A mandatory one may be relaxed only if it keeps resources apart.
+    /// Whether the remedies break or remove a colocation. An optional colocation counts only if it was met. A mandatory
+    /// colocation may be relaxed only if it keeps resources apart.
     private boolean breaksColocation(ConstraintEffects simulated) {
         var states = new HashMap<List<Object>, ConstraintEffects.State>();
         for (var it : simulated.colocations()) states.put(key(it), it.after());
@@ -54,6 +55,7 @@ record ConstraintGuard(
                                 == ConstraintEffects.State.BROKEN);
     }
 
+    /// Whether the remedies are allowed to make this ban or location disappear.
     private boolean mayLift(ConstraintEffects.Located location) {
         return switch (location.source()) {
             case ADMINISTRATOR ->

@@ -37,6 +37,8 @@ final class DrainSimulator {
     private final List<NodeName> hosts;
     private final List<NodeName> drained;
     private final int mostHosts;
+
+    /// The result of each host's drain without any remedy.
     private final Map<NodeName, Drain> without = new HashMap<>();
     private @Nullable Schedule idlePlan;
 
@@ -59,7 +61,7 @@ final class DrainSimulator {
     /// Whether the remedy makes the drain of some host worse. Resources that run only thanks to the remedy do not count.
     ///
     /// @param likely  the hosts to begin with
-    /// @param mayHold whether the remedy is meant to keep a resource where the drain would leave it stopped
+    /// @param mayHold whether the remedy is meant to keep a resource on its host, because the drain would leave it stopped
     boolean worsens(Schedule tried, List<NodeName> likely, boolean mayHold) {
         Schedule changed = new TransitionForecast(tried).last();
         return Stream.concat(likely.stream().filter(hosts::contains), hosts.stream())

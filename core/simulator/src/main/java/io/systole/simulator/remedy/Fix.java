@@ -33,7 +33,7 @@ public sealed interface Fix permits RemedyFilter.Passed {
         return all.getFirst() + (all.size() > 1 ? ", and likewise for the others" : "");
     }
 
-    /// Returns the action, its condition, and what it interrupts. No report shows less of a fix.
+    /// Returns the action, its condition, and what it interrupts. Every output shows at least this much of a fix.
     default String text() {
         return action()
                 + (condition().isEmpty() ? "" : ", " + condition())

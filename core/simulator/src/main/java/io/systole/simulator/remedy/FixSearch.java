@@ -14,10 +14,10 @@ import java.util.function.Function;
 /// Searches the proposed remedies for the least harmful step that reaches one [Goal] and passes the [RemedyFilter]. A step is
 /// one remedy, or the same change for several resources.
 final class FixSearch {
-    /// Of remedies that differ only in their node or value, this many are tried.
+    /// The maximum number of remedies tried that differ only in their node or value.
     private static final int MOST_ALIKE = 4;
 
-    /// How often a setting is extended to the resources that turn out to need it as well.
+    /// How often a step may be extended to further resources that turn out to need the same setting.
     private static final int MOST_EXTENSIONS = 3;
 
     private final RemedySimulator simulator;
@@ -66,8 +66,8 @@ final class FixSearch {
                 .count();
     }
 
-    /// Ranks a step by its harm. A setting or a relaxed constraint that interrupts nothing is milder than a repair or a move
-    /// that does.
+    /// Ranks a step by its harm. All harms up to `RELAXATION` rank the same, so that the number of interruptions decides among
+    /// them: a setting that interrupts nothing beats a move that interrupts a resource.
     private static Remedy.Harm tier(List<Remedy> step) {
         return Collections.max(List.of(step.getFirst().harm(), Remedy.Harm.RELAXATION));
     }

@@ -31,7 +31,7 @@ public sealed interface Goal {
 
     record RunsOn(String resource, NodeName node) implements Goal {}
 
-    /// Nothing but finite preferences keeps the resource from that node, so that a move would work.
+    /// Only finite preferences keep the resource off the node, so a move to the node would work.
     record MayRunOn(String resource, NodeName node) implements Goal {}
 
     record Promoted(String resource) implements Goal {}
@@ -118,6 +118,7 @@ public sealed interface Goal {
         };
     }
 
+    /// Whether a requested move would override this reason.
     private static boolean yieldsToMove(Reason reason) {
         return switch (reason) {
             case Reason.Outweighed it -> !it.otherScore().isInfinity();

@@ -31,7 +31,7 @@ final class PlacementRemedies {
         this.goal = goal;
     }
 
-    /// Proposes remedies that let the node win against one with the score `other`.
+    /// Proposes remedies that make the resource prefer `node` to a rival node with the score `other`.
     Stream<Remedy> prefer(String resource, NodeName node, Score other) {
         var now = plan.outcomes(resource).stream().flatMap(it -> it.before().stream()).toList();
         if (now.contains(node))
@@ -106,8 +106,8 @@ final class PlacementRemedies {
                 .map(NodeRating::node);
     }
 
-    /// Proposes to move the smallest VMs that free enough capacity to the hosts with the most room, or to raise the node's
-    /// capacity.
+    /// Proposes two ways to make room on the node. One is to move a VM to the host with the most room; the smallest VMs that free
+    /// enough capacity are chosen. The other is to raise the node's capacity.
     Stream<Remedy> room(NodeName node, Reason.Shortage lack) {
         long missing = (long) lack.needed() - lack.free();
         var used = new HashMap<NodeName, Long>();

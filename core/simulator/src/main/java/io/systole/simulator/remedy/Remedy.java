@@ -61,8 +61,8 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
                 : isRepair() && change instanceof Change.Events;
     }
 
-    /// Returns a key that is equal for remedies that count as one step: the same setting for several resources, several
-    /// orderings made optional, or the capacities of one host.
+    /// Returns a key that is equal for remedies that are advised together, as one *step*: the same setting for several resources,
+    /// several orderings made optional, or the capacities of one host.
     Object step() {
         return switch (change) {
             case Change.Meta it -> List.of(it.name(), it.value(), harm);

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Creates each kind of [Remedy], with its description and its commands. A method returns an empty stream if no command would
-/// accept the name. Other packages use it to propose changes to [Advisor#confirm].
+/// accept the given resource, constraint or node. Other packages use this class to propose changes to [Advisor#confirm].
 public final class RemedyFactory {
     private final ConfiguredIds configured;
 
@@ -221,8 +221,8 @@ public final class RemedyFactory {
                 .formatted(constraint.name(), XmlText.escaped(constraint.id()), more);
     }
 
-    /// Removes one pin or ban. The tools' `clear` removes all pins and bans of a resource, so it is offered only if there is no
-    /// other.
+    /// Removes one pin or ban. The `clear` command of the cluster tools removes all pins and bans of a resource, so `clear` is
+    /// offered only if the resource has no other pin or ban.
     Stream<Remedy> unpin(String resource, RequestedLocation request) {
         if (!configured.requests(resource).equals(List.of(request.id())))
             return delete(request.id(), Harm.NONE);
@@ -433,14 +433,14 @@ public final class RemedyFactory {
                 new Change.Attribute(node, state, "off"));
     }
 
-    /// @param isQuorum whether these are all hosts that are missing
+    /// @param isQuorum whether the hosts are all the missing ones, so that their return restores the quorum
     Stream<Remedy> start(List<NodeName> hosts, boolean isQuorum) {
         if (!configured.clusterNodes().containsAll(hosts)) return Stream.empty();
         var events = new ArrayList<Modification>();
         for (NodeName host : hosts) {
             events.add(new Modification.NodeDown(host.value()));
             events.add(new Modification.NodeUp(host.value()));
-            // The agents there report that they can be promoted.
+            // Assume that the agents on the returned host allow a promotion.
             for (String name : configured.promotable())
                 if (configured.attribute(host, "master-" + name).isEmpty())
                     events.add(new Modification.NodeAttribute(host.value(), "master-" + name, "1"));
@@ -498,8 +498,8 @@ public final class RemedyFactory {
                         new Change.AmpleCapacity(hosts, names));
     }
 
-    /// Proposes to repair the fault that a node attribute reports. The attribute belongs to the program that writes it, so no
-    /// command overwrites it.
+    /// Proposes to repair the fault that a node attribute reports. The attribute belongs to the program that writes it, so the
+    /// remedy has no command that overwrites the attribute.
     static Stream<Remedy> repairBehind(Reason.Attribute attribute, String value) {
         var change = new Change.Attribute(attribute.node(), attribute.name(), value);
         String repair =

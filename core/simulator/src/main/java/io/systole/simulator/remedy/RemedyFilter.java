@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Decides whether a step of one or more remedies may be advised as a [Fix], by comparing the plans with and without it. It
-/// judges results, not kinds of remedies. [FixSearch] also ensures that no part of the step is redundant, and that it is the
-/// mildest.
+/// Decides whether a step may be advised as a [Fix]. A step is one remedy, or the same change for several resources. The filter
+/// compares the plans with and without the step, so it judges results, not kinds of remedies. [FixSearch] also ensures that no
+/// part of the step is redundant, and that the step is the mildest.
 final class RemedyFilter {
     /// The only implementation of [Fix].
     static final class Passed implements Fix {
@@ -42,8 +42,8 @@ final class RemedyFilter {
     private final RemedySimulator present;
     private final RemedySimulator whatIf;
 
-    /// @param present  the cluster to which the advice is applied
-    /// @param supposed the cluster that the query is about, such as one with a host lost; often the same
+    /// @param present the cluster to which the advice is applied
+    /// @param whatIf  the cluster that the query is about, such as one with a host lost; often the same as `present`
     RemedyFilter(RemedySimulator present, RemedySimulator whatIf) {
         this.present = present;
         this.whatIf = whatIf;
@@ -85,8 +85,8 @@ final class RemedyFilter {
                 .rejects(cluster.of(step).schedule().explanation().constraintEffects());
     }
 
-    /// Whether the step causes a fencing. That is allowed for a repair by hand, such as the return of the quorum, which only
-    /// lets the cluster do what is due.
+    /// Whether the step causes a fencing that is not allowed. A repair by hand, such as restoring the quorum, may cause a
+    /// fencing, because the repair only lets the cluster do what was already due.
     private static boolean fences(RemedySimulator cluster, List<Remedy> step) {
         return !step.stream().allMatch(Remedy::isRepair) && !cluster.fenced(step).isEmpty();
     }

@@ -42,7 +42,7 @@ final class RemedyFinder {
     private final Goal goal;
     private final Set<NodeName> given;
 
-    /// @param given nodes whose drain or loss is the premise of the query, so that no remedy may undo it
+    /// @param given nodes whose drain or loss the query assumes; no remedy may undo that drain or loss
     RemedyFinder(ConfiguredIds configured, Schedule schedule, Goal goal, Set<NodeName> given) {
         this.configured = configured;
         this.remedies = new RemedyFactory(configured);
@@ -65,8 +65,8 @@ final class RemedyFinder {
                 .toList();
     }
 
-    /// Proposes `on-drain=stop` for a resource that blocks a drain because no other host can run it. If only room is lacking,
-    /// more room is the milder way.
+    /// Proposes `on-drain=stop` for a resource that blocks a drain because no other host can run it. If the other hosts only lack
+    /// capacity, the remedy is rated as more harmful, so that making room is preferred.
     private Stream<Remedy> stopInsteadOfStaying(Reason reason) {
         Stream<String> confined =
                 switch (reason) {
@@ -315,8 +315,8 @@ final class RemedyFinder {
         };
     }
 
-    /// Allows a health agent on unhealthy nodes. Only the agent can report that its node is healthy again, and it can't while
-    /// it is banned from there.
+    /// Allows a health agent on unhealthy nodes. Only the agent can report that its node is healthy again, and for that the agent
+    /// must run on the node.
     private Stream<Remedy> healthAgent(Reason.Banned ban) {
         return configured.resources().top(ban.resource()).stream()
                 .filter(it -> ban.by().isHealth() && configured.reportsHealth(it.id()))
@@ -392,7 +392,8 @@ final class RemedyFinder {
                 : Harm.NONE;
     }
 
-    /// Proposes to weaken or delete a location constraint. One that a command or DRBD has created has a remedy of its own.
+    /// Proposes to weaken or delete a location constraint. Skips the constraints that a command or DRBD has created, because they
+    /// have remedies of their own.
     private Stream<Remedy> delete(ScorePart part, Cause cause) {
         boolean hasOwn =
                 cause.because().stream()
@@ -418,6 +419,7 @@ final class RemedyFinder {
                 .flatMap(it -> delete(it, cause));
     }
 
+    /// Proposes to weaken or delete the constraint that links the two resources.
     private Stream<Remedy> separate(ResourceLink link, String resource, String partner) {
         boolean keepsApart =
                 configured
@@ -435,6 +437,7 @@ final class RemedyFinder {
                                 remedies.delete(link.id(), Harm.LAST_RESORT)));
     }
 
+    /// Proposes a finite score for a colocation that keeps two resources apart.
     private Stream<Remedy> sharing(ResourceLink link) {
         return provided(
                 "if the two may share a host when there is no other",

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs the scheduler on copies of one CIB with remedies applied, and caches the plan for each combination.
 final class RemedySimulator {
-    /// From this many resources on, the results of probes are most of a CIB, and are left out.
+    /// From this many resources on, probe results make up most of a CIB, so they are removed from the copies.
     private static final int LARGE = 200;
 
     private final Schedule original;
@@ -171,7 +171,8 @@ final class RemedySimulator {
                 schedule, moves.stream().allMatch(move -> arrives(move, next)), List.of());
     }
 
-    /// Plans the next transition too if this one prepares the target of a held resource, which may then move.
+    /// Plans the next transition too if this one starts or promotes resources. They may be what a held resource needs on its
+    /// target node, so that the held resource can move in the next transition.
     private Attempt continued(Schedule schedule) {
         var changes =
                 schedule.explanation().outcomes().stream()
