@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Tracks which resources really run on which hosts of the simulated cluster, and counts their starts, stops and outages. The
 /// CIB may show something else.
 ///
-/// A copy that waits for a live migration to complete is paused, and does not count as running.
+/// A *copy* is one resource on one host. During a live migration the copy on the target is paused, and does not count as running.
 public final class ActualResources {
     private sealed interface Copy {
         record Running(Role role, String guest) implements Copy {}

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Simulates the transient node attributes that resource agents set: promotion scores, node health, and those that rules test,
-/// such as `pingd`. Whenever a host is up, it has the values from the original CIB.
+/// Simulates the transient node attributes that resource agents set: promotion scores, node health, and attributes that rules
+/// test, such as `pingd`. A host that is up has the values from the CIB with which the simulation began.
 final class AgentAttributes {
     static final String SCORE = "master-";
 
@@ -51,8 +51,8 @@ final class AgentAttributes {
         return names.contains(name) || name.startsWith(SCORE) || name.startsWith("#health");
     }
 
-    /// Returns the promotion score that an agent sets when it starts, or empty if the original CIB shows the agent's decision
-    /// for that host.
+    /// Returns the promotion score that an agent sets when it starts, or empty if the original CIB already shows which score, if
+    /// any, the agent sets on that host.
     Optional<String> promotionScore(NodeName host, String resource) {
         boolean isKnown =
                 CibValues.isOnline(original, host)

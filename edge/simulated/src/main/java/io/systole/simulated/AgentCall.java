@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// @param level    the check level of a monitor
 /// @param options  the `migrate_options` of a VM
 /// @param partner  the target of `migrate_to`, the source of `migrate_from`
-/// @param hasScript whether the agent runs the packaged script for service checks. The Xen agent doesn't in `migrate_from`
+/// @param hasScript whether the agent runs the packaged script for service checks. The Xen agent doesn't run it in `migrate_from`
 /// @param waitsInBackground whether that script may end a start before the service answers
 public record AgentCall(
         String resource,

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 
 /// Simulates what Pacemaker's controller on one host keeps in memory for each resource.
 ///
-/// For stops it keeps the parameters of the last start, reload or probe there that ended as expected. For rewriting its
-/// histories it keeps the last failure, and the last success of a non-recurring operation.
+/// The controller keeps the parameters of the last start, reload or probe that ended as expected, and passes them to the next
+/// stop. It also keeps the last failure, and the last success of a non-recurring operation. From these it rewrites the host's
+/// history, for example after the election of a DC.
 final class ControllerMemory {
     private final Map<String, Step> steps = new HashMap<>();
     private final Map<String, List<Element>> failures = new HashMap<>();
@@ -32,8 +33,8 @@ final class ControllerMemory {
         (worked ? successes : failures).put(resource, entries);
     }
 
-    /// Returns the remembered history entries in the order in which they are written: a success replaces a failure with the
-    /// same id, even a later one.
+    /// Returns the remembered history entries in the order in which they are written: a success replaces a failure with the same
+    /// id, even if the failure came later.
     List<Element> results(String resource) {
         return Stream.of(failures, successes)
                 .flatMap(results -> results.getOrDefault(resource, List.of()).stream())

@@ -15,7 +15,7 @@ public sealed interface Fault {
     /// The agent takes longer.
     record Slow(Duration delay) implements Fault {}
 
-    /// The guest dirties its memory so fast that its migration ends only if a pause of this length is allowed.
+    /// The guest dirties its memory so fast that the migration ends only if the guest may be paused for `pause`.
     record Busy(Duration pause) implements Fault {}
 
     /// The real effect of a call that reports a failure.

@@ -47,7 +47,7 @@ final class HostOperations {
         this.resources = resources;
     }
 
-    /// @param controller is notified when the step ends, and when a recurring monitor started by it fails later
+    /// @param controller is notified when the step ends, and when a recurring monitor that the step has started fails later
     void perform(
             NodeName performer, TransitionKey key, Step planned, SimulatedController controller) {
         SimulatedHost host = hosts.apply(performer);
@@ -228,7 +228,7 @@ final class HostOperations {
         var node = new NodeRef(new NodeName(resource.id()), resource.id());
         if (step.operation().equals(Task.START))
             cibManager.change(node, it -> attributes.restore(node.name(), connected(it, true)));
-        // After a live migration of the connection its source is stopped, too.
+        // The stop on the source after a live migration of the connection doesn't disconnect.
         if (step.operation().equals(Task.STOP) && !runsElsewhere(resource.id()))
             cibManager.change(node, it -> connected(it, false));
     }

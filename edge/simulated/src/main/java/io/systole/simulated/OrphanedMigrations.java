@@ -32,6 +32,8 @@ final class OrphanedMigrations {
         return !orphans.isEmpty();
     }
 
+    /// Takes over a migration whose agent was killed.
+    ///
     /// @param due when the copying ends; in the past if it has stalled
     void adopt(AgentCall call, NodeName source, Instant due) {
         String resource = call.resource();
@@ -50,7 +52,7 @@ final class OrphanedMigrations {
         time.at(isStalled ? time.now().plus(STALL) : due, () -> end(orphan, !isStalled));
     }
 
-    /// Ends the migrations whose source or target copy is gone.
+    /// Ends the migrations whose domain is gone from the source or the target.
     void notice() {
         for (Orphan orphan : List.copyOf(orphans))
             if (!running.isThere(orphan.resource, orphan.source)
@@ -61,7 +63,7 @@ final class OrphanedMigrations {
         return running.runs(resource, source) && running.isThere(resource, target);
     }
 
-    /// Ends a migration. A post-copy that breaks off leaves both copies paused forever, each with a part of the memory.
+    /// Ends a migration. A post-copy that breaks off leaves both domains paused forever, each with a part of the memory.
     private void end(Orphan orphan, boolean isComplete) {
         if (!orphans.remove(orphan)) return;
         String resource = orphan.resource;

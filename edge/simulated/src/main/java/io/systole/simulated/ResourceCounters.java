@@ -4,10 +4,10 @@ import java.time.Duration;
 
 /// Statistics of one resource in the simulated cluster so far, measured on the hosts rather than read from the CIB.
 ///
-/// @param stops        how often it was stopped while it ran
+/// @param stops        how often the running resource was stopped
 /// @param crashes      how often it died by itself or with its host
-/// @param twice        how often a second copy was started while one ran: must stay 0
-/// @param outages      how often its last copy was stopped or died
+/// @param twice        how often it was started while it was running already; must stay 0
+/// @param outages      how often a stop or crash left it running nowhere
 /// @param interruption how long it ran nowhere, since its first start
 public record ResourceCounters(
         int starts,

@@ -33,7 +33,7 @@ public final class ResourceFaults {
         return running.host(resource).map(host -> crash(resource, host));
     }
 
-    /// Kills one copy, as `virsh destroy` does.
+    /// Kills the resource on this host, as `virsh destroy` does.
     public Crash crash(String resource, NodeName host) {
         running.crash(resource, host, cluster.now());
         orphans.notice();
@@ -77,7 +77,7 @@ public final class ResourceFaults {
         if (running.runs(resource, host)) noticeSoon(host, resource, Optional.empty());
     }
 
-    /// Reports the running migration as aborted, as `systoled` does first.
+    /// Reports the running migration as aborted, as `systoled` does before it aborts one.
     ///
     /// @param hasEffect false if the abort comes too late, during the final pause
     public void abortMigration(String resource, boolean hasEffect) {

@@ -79,7 +79,7 @@ final class SimulatedAgents {
     }
 
     Duration duration(AgentCall call, NodeName host) {
-        // A paused guest does not shut down, so it is destroyed shortly before the timeout.
+        // A paused guest does not shut down, so the agent destroys it shortly before the timeout.
         if (call.is(Task.STOP)
                 && isPaused(call.resource(), host)
                 && call.timeout().compareTo(GRACE) > 0) return call.timeout().minus(GRACE);
@@ -176,7 +176,7 @@ final class SimulatedAgents {
         return Optional.of(new Fault.Hangs());
     }
 
-    /// Begins a call. A migration creates a paused copy on its target, if the guest is on the source.
+    /// Begins a call. A migration creates a paused domain on its target, if the guest is on the source.
     void begin(AgentCall call, NodeName host) {
         if (call.is(Task.MIGRATE_TO))
             errors.compute(call.resource(), (_, _) -> missingDisk(call).orElse(null));
@@ -229,8 +229,8 @@ final class SimulatedAgents {
         };
     }
 
-    /// Returns the exit code without the XML or with invalid parameters, when `VirtualDomain` does not look for the guest. A
-    /// probe and a stop hide the error.
+    /// Returns the exit code for a missing domain XML or invalid parameters. In these cases `VirtualDomain` does not look for the
+    /// guest: a probe reports "not running", and a stop reports success.
     private int reject(AgentCall call, int ofMonitor, int ofOthers) {
         undo(call);
         return switch (call.action()) {
@@ -240,6 +240,7 @@ final class SimulatedAgents {
         };
     }
 
+    /// Returns the exit code if the call's parameters name another guest than the one that runs.
     private int missGuest(AgentCall call) {
         undo(call);
         return switch (call.action()) {
@@ -278,13 +279,13 @@ final class SimulatedAgents {
         } else undo(call);
     }
 
-    /// Removes the paused copy that an unfinished migration leaves.
+    /// Removes the paused domain that an unfinished migration leaves.
     void undo(AgentCall call) {
         if (call.is(Task.MIGRATE_TO))
             call.partner().ifPresent(target -> running.removePausedCopy(call.resource(), target));
     }
 
-    /// `VirtualDomain` reports a paused copy as running; only a deeper check sees the difference.
+    /// `VirtualDomain` reports a paused domain as running; only a deeper check sees the difference.
     private int monitor(AgentCall call, NodeName host) {
         String resource = call.resource();
         if (!running.isThere(resource, host)) return ExitCode.NOT_RUNNING;

@@ -19,8 +19,8 @@ import java.util.UUID;
 
 /// Simulates Pacemaker's controller on the DC: calls the scheduler, executes the transition, and calls the scheduler again.
 ///
-/// Like the real one, it starts nothing new after a failure or a change, but waits for the running steps and then calls the
-/// scheduler again. Between two calls it remembers only the last graph's `recheck-by` time.
+/// Like the real controller, it starts nothing new after a failure or a change, but waits for the running steps and then calls
+/// the scheduler again. Between two calls it remembers only the last graph's `recheck-by` time.
 final class SimulatedController {
     /// Pacemaker's default of `cluster-recheck-interval`.
     private static final Duration RECHECK = Duration.ofMinutes(15);
@@ -77,8 +77,8 @@ final class SimulatedController {
         callSchedulerSoon();
     }
 
-    /// Rewrites the DC's histories, because the DC rejoins whenever a host joins. Its transition still waits for the steps
-    /// whose records vanish.
+    /// Rewrites the DC's histories, because the DC rejoins whenever a host joins. The entries of pending operations vanish, but
+    /// the transition still waits for their steps.
     void hostJoined() {
         coordinator.map(cluster::host).ifPresent(operations::rewriteHistories);
     }
@@ -202,7 +202,7 @@ final class SimulatedController {
         }
     }
 
-    /// Guest nodes are not simulated, so the host of their connection stands in for them.
+    /// Guest nodes are not simulated, so the host of a guest node's connection performs its steps.
     private NodeName performer(Step step) {
         var target = new NodeName(step.target().orElseThrow().name());
         return step.router()

@@ -72,6 +72,8 @@ public final class SimulatedHost {
     private boolean on;
     private boolean broken;
     private int boots;
+
+    /// The generation of the host's controller. The results of calls from an earlier generation are dropped.
     private int callers;
 
     SimulatedHost(NodeName name, SimulatedTime time, SimulatedAgents agents, Faults faults) {
@@ -149,7 +151,7 @@ public final class SimulatedHost {
                     });
     }
 
-    /// Calls the agent, after all earlier calls for the resource have ended; kills it at its timeout.
+    /// Calls the agent after all earlier calls for the resource have ended. Kills the agent if the call times out.
     private void call(AgentCall call, Consumer<AgentResult> whenEnded) {
         boolean isBusy =
                 calls.stream().anyMatch(it -> it.call().resource().equals(call.resource()));
@@ -199,13 +201,13 @@ public final class SimulatedHost {
         return Optional.ofNullable(endings.get(running)).flatMap(Running::fault);
     }
 
-    /// Makes the call fail at once, as after `virsh domjobabort`. Has no effect if it has ended.
+    /// Makes the call fail at once, as after `virsh domjobabort`. Has no effect if the call has ended.
     void abort(Call running) {
         Optional.ofNullable(endings.get(running))
                 .ifPresent(it -> it.end().accept(() -> aborted(running)));
     }
 
-    /// Completes the call at once, as if there were no fault. Has no effect if it has ended.
+    /// Completes the call at once, as if there were no fault. Has no effect if the call has ended.
     void finish(Call running) {
         Optional.ofNullable(endings.get(running))
                 .ifPresent(it -> it.end().accept(() -> ended(running, Optional.empty())));

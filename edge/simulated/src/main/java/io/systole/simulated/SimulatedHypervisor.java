@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/// Simulates the [Hypervisor] of a host, so that migrations can be supervised. It counts rounds as QEMU 10 does: one for each
-/// pass over the memory, and after the first pass one more every 5 s.
+/// Simulates the [Hypervisor] of a host, so that migrations can be supervised. It counts the copy rounds of a migration as QEMU
+/// 10 does: one for each pass over the memory, and after the first pass one more every 5 s.
 ///
-/// The first pass takes two thirds of the migration. Then the remaining memory of a calm guest falls steadily, while that of a
-/// busy one stays the same.
+/// The first pass takes two thirds of the migration. After that, the memory left to copy falls steadily, unless the guest is busy
+/// ([Fault.Busy]).
 ///
 /// @param pauses the final pause of each busy guest's last migration; shared by all hosts
 record SimulatedHypervisor(
@@ -32,7 +32,7 @@ record SimulatedHypervisor(
 
     private static final long ROUND_MILLIS = 5000;
 
-    /// Returns the guest's running `migrate_to`, unless its agent hangs and so has not begun to copy.
+    /// Returns the guest's running `migrate_to`, unless the agent hangs and so has not begun to copy.
     private Optional<SimulatedHost.Call> copying(Guest guest) {
         return host.outgoingMigration(guest.resource())
                 .filter(it -> !(host.fault(it).orElse(null) instanceof Fault.Hangs));

@@ -24,7 +24,7 @@ public final class SimulatedLoad {
     private static final long VM_MEMORY = 512;
     private static final int MEASURED_MINUTES = 30;
 
-    /// The names of utilization attributes, as the agents `VirtualDomain` and `NodeUtilization` and people set them.
+    /// The usual names of utilization attributes, set by administrators or by the agents `VirtualDomain` and `NodeUtilization`.
     private static final Set<String> CORES = Set.of("cpu", "cpus", "cores");
 
     private static final Set<String> MEMORY = Set.of("memory", "hv_memory", "host_memory");

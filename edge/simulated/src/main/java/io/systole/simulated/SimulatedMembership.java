@@ -40,7 +40,7 @@ public final class SimulatedMembership {
     private final OrphanedMigrations orphans;
     private final AgentAttributes attributes;
 
-    /// Booting hosts, with the number of the attempt: a loss of power cancels it.
+    /// The hosts that are booting, each with the number of its boot. A loss of power cancels the boot.
     private final Map<NodeName, Integer> booting = new LinkedHashMap<>();
 
     private final List<PastFencing> fencings = new ArrayList<>();
@@ -181,7 +181,7 @@ public final class SimulatedMembership {
                     cluster.host(name).powerOff();
                     cluster.running().losePower(name, time.now());
                     orphans.notice();
-                    // Unlike after fencing, the section for its histories stays.
+                    // Unlike after fencing, the node keeps its `lrm` section.
                     cibManager.change(name, it -> setDown(name, it).addHistorySection());
                     if (rebooting.remove(name)) boot(name);
                     updateQuorum();
@@ -235,7 +235,8 @@ public final class SimulatedMembership {
                 clusterNodes().stream().filter(this::isMember).toList(), clusterNodes().size());
     }
 
-    /// As with Corosync's `two_node` and `wait_for_all`, one of two hosts has quorum alone, once it has seen the other.
+    /// As with Corosync's `two_node` and `wait_for_all`, a host of a two-host cluster has quorum alone, but only after it has
+    /// seen the other host.
     private void updateQuorum() {
         long members = clusterNodes().stream().filter(this::isMember).count();
         int all = clusterNodes().size();

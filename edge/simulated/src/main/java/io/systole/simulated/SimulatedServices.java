@@ -33,7 +33,10 @@ public final class SimulatedServices {
     private static final String REFUSED = "Connection refused";
 
     private final SimulatedCluster cluster;
+
+    /// The VMs whose service will die in their next migration.
     private final Set<String> fragile = new HashSet<>();
+
     private final Set<String> dead = new HashSet<>();
 
     /// The VMs whose service doesn't come up even after a start.
@@ -42,7 +45,7 @@ public final class SimulatedServices {
     /// The VMs that have migrated since their last check.
     private final Set<String> arrived = new HashSet<>();
 
-    /// The VMs that have been checked. Their monitors repeat the check while they are reported as unhealthy.
+    /// The VMs that have been checked. A monitor repeats the check while its VM is reported as unhealthy.
     private final Set<String> checked = new HashSet<>();
 
     /// The checks that the script repeats in the background.
@@ -88,7 +91,8 @@ public final class SimulatedServices {
         return !awaited.isEmpty();
     }
 
-    /// Starts recording, within a second, the failed checks that only a history shows, as `systoled` does.
+    /// Starts simulating the task of `systoled` that copies failed checks from the histories into meta-attributes. Each is copied
+    /// within a second.
     public void keepNotes() {
         cluster.watch(document -> {
             if (isNoting || !FailedCheckNotes.exist(document)) return;
@@ -140,7 +144,7 @@ public final class SimulatedServices {
 
     /// Runs the script for an agent that has found its guest.
     ///
-    /// @return false if it fails the operation
+    /// @return false if the script fails the operation
     boolean run(AgentCall call, NodeName host) {
         String vm = call.resource();
         if (call.level() > 0 && !isUp(vm)) {

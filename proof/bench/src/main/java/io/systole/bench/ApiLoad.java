@@ -185,7 +185,7 @@ public final class ApiLoad {
         }
     }
 
-    /// Collects all events up to the last change. Those from before all clients were listening are not compared.
+    /// Collects all events up to the last change. Events from before all clients were listening are not compared.
     private void listen() throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create(url + "/v1/events")).build();
         var response = client.send(request, BodyHandlers.ofInputStream());

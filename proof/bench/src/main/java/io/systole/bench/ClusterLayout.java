@@ -16,7 +16,8 @@ final class ClusterLayout {
     private static final List<Size> SIZES =
             List.of(new Size(1, 1024), new Size(1, 2048), new Size(2, 4096), new Size(4, 8192));
 
-    /// The VMs of the drained host must fit on the others, which may refuse a VM for other reasons too.
+    /// The factor by which capacity exceeds demand. The VMs of the drained host must fit on the other hosts, although constraints
+    /// rule out some of these.
     private static final double SPARE = 1.5;
 
     private final ClusterShape shape;

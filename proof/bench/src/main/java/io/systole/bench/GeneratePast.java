@@ -24,8 +24,8 @@ import java.util.zip.GZIPOutputStream;
 
 /// Generates `pe-input` files of a cluster with 4 hosts and 50 VMs for `bench/review.sh`: `GeneratePast COUNT bz2|gz DIRECTORY`.
 ///
-/// One round is simulated under the `pacemaker` policy, and then repeated with later times: each host is drained, with a failed
-/// migration, a crashed VM and cleanups in between.
+/// The files come from one *round*, in which each host is drained, with a failed migration, a crashed VM and cleanups in between.
+/// The round is simulated once under the `pacemaker` policy, and then repeated with later times.
 public final class GeneratePast {
     private static final Pattern GROWING =
             Pattern.compile(" (last-rc-change|execution-date|epoch)=\"(\\d+)\"");
@@ -88,8 +88,8 @@ public final class GeneratePast {
         }
     }
 
-    /// Simulates one round and returns its CIBs. It begins with histories without a start, because a start would be taken for a
-    /// new one in each repetition.
+    /// Simulates one round and returns its CIBs. The first CIB has no starts in its histories, because each repetition of the
+    /// round would make them look like new starts.
     private List<String> round() {
         cluster.powerOn();
         settle();

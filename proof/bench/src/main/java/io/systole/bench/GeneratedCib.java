@@ -12,8 +12,9 @@ import java.util.stream.IntStream;
 
 /// Builds the CIB of a benchmark cluster from a [ClusterShape]. Pacemaker 2.1 can read it, too.
 ///
-/// It has stacks of ten VMs that start one after another, each VM on the storage clone; utilization; location preferences; VMs
-/// that must stay apart; a fence device per host that never runs on that host; one host in standby.
+/// The cluster has stacks of ten VMs that start one after another, and each VM depends on a storage clone. There are also
+/// utilization, location preferences, and VMs that must stay apart. Each host has a fence device, which never runs on that host.
+/// One host is in standby.
 public final class GeneratedCib {
     private final ClusterShape shape;
     private final ClusterLayout layout;

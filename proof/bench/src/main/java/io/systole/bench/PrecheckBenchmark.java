@@ -33,8 +33,9 @@ import java.util.regex.Pattern;
 
 /// Measures how long a host takes to answer a request for migration prechecks: `PrecheckBenchmark HOSTS VMS`.
 ///
-/// Each request just misses a poll, and finds a CIB that has yet to be read. The root helper runs in this process, on real definitions.
-/// Pacemaker's tools and `virsh` answer at once, and the attributes are kept in memory.
+/// This is the worst case: each request arrives just after the host has polled for requests, and the host has to read a changed
+/// CIB. The root helper runs in this process, on real definitions. Pacemaker's tools and `virsh` answer at once, and the
+/// attributes are kept in memory.
 public final class PrecheckBenchmark implements TaskStatus {
     private static final int RUNS = 9;
     private static final String DEFINITIONS = "/etc/libvirt/qemu";

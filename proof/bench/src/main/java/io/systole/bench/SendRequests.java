@@ -40,7 +40,8 @@ public final class SendRequests {
         }
     }
 
-    /// Sends a greeting, which gets no answer. It keeps this program's own warm-up out of the time of the first request.
+    /// Sends a greeting, which gets no answer. This warms up the client, so that its start-up doesn't count toward the first
+    /// request.
     private static void greet(IpcClient daemon) {
         MessageWriter.request(
                         HeaderLayout.UNTIL_3_0_0,

@@ -20,7 +20,7 @@ import java.util.function.IntSupplier;
 ///
 /// - `plan` is what the command line does after its start: read the CIB, schedule, and print the report;
 /// - `decide` schedules a CIB that has been read already, as a daemon or a what-if does;
-/// - `why` bans the last VM from all hosts, decides, and explains why it stops, with the simulations of its remedies;
+/// - `why` bans the last VM from all hosts, decides, and explains why the VM stops, including the simulations of the remedies;
 /// - `balance` plans the balancing of a cluster in which a quarter of the hosts are full;
 /// - `simulate` is `plan` with the plan carried out in a simulation.
 ///

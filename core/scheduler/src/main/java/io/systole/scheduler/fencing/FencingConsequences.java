@@ -16,8 +16,8 @@ import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 
-/// Applies the fencing of a node to the resources' actions: stops and demotions on that node become pseudo-actions, and starts
-/// that need fencing wait for it, on any node.
+/// Applies the fencing of a node to the resources' actions: stops and demotions on that node become pseudo-actions. Starts with
+/// `requires=fencing`, on any node, wait for the fencing.
 final class FencingConsequences {
     private final PlanDraft draft;
     private final Situation situation;
@@ -55,8 +55,8 @@ final class FencingConsequences {
         }
     }
 
-    /// A live migration starts nothing new, so it need not wait for the fencing of a node that is being evacuated. If
-    /// it leaves that node, it must not wait.
+    /// A live migration starts nothing new, so it need not wait for the fencing of a node that is being evacuated. A migration
+    /// away from that node must not wait.
     private static boolean isMigration(Action action) {
         return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
     }
@@ -69,7 +69,7 @@ final class FencingConsequences {
                         .orElse(false);
     }
 
-    /// Whether an implied action has to wait for the fencing.
+    /// Whether a stop or demotion that the fencing replaces has to wait for the fencing.
     private static boolean isOrdered(Primitive resource, Node node) {
         return resource.options().requires().needsFencing() || node.isGuest();
     }

@@ -85,8 +85,8 @@ public final class FencingPlanner {
         return assignment.of(node).isBeingEvacuated() && assignment.holds().hasHoldOn(node);
     }
 
-    /// Whether the node has a guest without a stop that the shutdown could wait for, because the plan finishes a migration to
-    /// the node or leaves a stray guest alone.
+    /// Whether the node has a guest for which no stop is planned, so that a shutdown would not wait for the guest. That happens
+    /// if the plan finishes a migration to the node, or leaves a stray guest alone.
     private boolean hasGuestWithoutStop(Node node) {
         if (!situation.inventory().policy().has(Behavior.WAIT_BEFORE_SHUTDOWN)) return false;
         return situation.inventory().all().stream()
@@ -154,15 +154,15 @@ public final class FencingPlanner {
         consequences.plan(node, reset);
     }
 
-    /// Returns the stops that fence a guest node. Pacemaker waits for only one. But a VM that is stopped on two hosts may run
-    /// on either, so the resources inside may start elsewhere only after both stops.
+    /// Returns the stops that fence a guest node. Pacemaker waits for only one stop. But a VM with stops on two hosts may run on
+    /// either, so the resources inside may start elsewhere only after both stops.
     private List<Action> stopsOf(Primitive vm) {
         return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
                 ? draft.all(vm, Task.STOP)
                 : draft.newest(vm, Task.STOP).stream().toList();
     }
 
-    /// Plans the shutdown, after all resources have left the node. One that can't be stopped keeps the node up.
+    /// Plans the shutdown, after all resources have left the node. A resource that can't be stopped keeps the node up.
     private Action shutDown(Node node) {
         Action shutdown =
                 draft.clusterAction("do_shutdown-" + node.name(), Task.SHUTDOWN, Optional.of(node));

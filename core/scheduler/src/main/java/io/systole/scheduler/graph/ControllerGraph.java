@@ -15,7 +15,8 @@ import java.util.TreeMap;
 /// Adapts a transition graph for execution by Pacemaker's controller in a live cluster.
 ///
 /// The graph gets the controller's feature set, and a transition number by which the controller distinguishes its results from
-/// those of other transitions. Under `continuity` the step numbers also encode notes for the next plan.
+/// those of other transitions. Under `continuity` the step numbers also encode notes, which the next plan reads from the recorded
+/// results.
 public final class ControllerGraph {
     /// The delay for `recheck-by`. By default the controller calls the scheduler again only after 15 minutes, but a plan may be
     /// the first of several.
@@ -36,8 +37,8 @@ public final class ControllerGraph {
 
     /// Puts fencing first, and asks the controller to call the scheduler again soon after the transition.
     ///
-    /// The controller starts steps in the order in which they are written, and fewer at a time when its host is busy.
-    /// Fencing must not wait for that.
+    /// The controller starts steps in the order in which they are written, and fewer at a time when its host is busy. Fencing
+    /// must not be queued behind other steps.
     public static TransitionGraph withFencingFirst(TransitionGraph graph, Instant now) {
         if (!graph.hasWork()) return graph;
         long soon = now.plus(SOON).getEpochSecond();

@@ -31,7 +31,7 @@ public final class GraphWriter {
         this.plan = plan;
         this.assignment = assignment;
         this.steps = new StepWriter(situation, assignment);
-        // With the highest priority a step would begin although one that it waits for has failed.
+        // A step with the highest priority would begin even after one of its inputs has failed.
         this.priorityLimit =
                 situation.inventory().policy().has(Behavior.MIGRATE_BY_PRIORITY)
                         ? TransitionRun.HIGHEST_PRIORITY - 1
@@ -53,7 +53,7 @@ public final class GraphWriter {
         var before = new ArrayList<Integer>();
         boolean arrives = false;
         for (PlannedInput input : plan.inputs(action)) {
-            // Like Pacemaker, this counts an arrival that can't happen as well.
+            // As in Pacemaker, even a `migrate_from` that can't happen counts.
             arrives |=
                     input.action().is(Task.MIGRATE_FROM)
                             && input.action().isOfSameResourceAs(action);

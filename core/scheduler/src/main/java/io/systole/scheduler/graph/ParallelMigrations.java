@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /// Determines the `migration-limit` of a transition: how many live migrations a node may take part in at once.
 ///
-/// Without the option there is no limit under `pacemaker`, and a limit of two under `continuity`: there all resources
-/// of a chain migrate at the same time, and would overload the network. Zero or less means no limit.
+/// Without the option there is no limit under `pacemaker`. Under `continuity` the default is two, because otherwise all resources
+/// of a dependency chain would migrate at once and overload the network. Zero or less means no limit.
 final class ParallelMigrations {
     private static final String DEFAULT_LIMIT = "2";
 

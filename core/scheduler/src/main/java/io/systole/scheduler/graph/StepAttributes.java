@@ -71,7 +71,7 @@ final class StepAttributes {
                 .ifPresent(it -> parameters.put("migrate_options", it));
     }
 
-    /// Without an address of its own, a bundle's connection uses that of the node on which the container runs.
+    /// Without an address of its own, a bundle's connection uses the address of the node on which the container runs.
     private String addressOf(Resource connection, String fallback) {
         return connection instanceof Primitive primitive
                 ? primitive

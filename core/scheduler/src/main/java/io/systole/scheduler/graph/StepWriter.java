@@ -33,7 +33,7 @@ final class StepWriter {
         this.routes = new RemoteRoutes(situation, assignment);
     }
 
-    /// @param arrives whether one of its inputs completes a migration of the same resource
+    /// @param arrives whether one of the action's inputs completes a migration of the same resource
     Step write(PlannedAction action, boolean arrives) {
         Kind kind = kindOf(action);
         boolean addressed = kind != Kind.PSEUDO || action.is(Task.FENCE);

@@ -21,10 +21,10 @@ import java.util.HashMap;
 import java.util.Optional;
 
 /// Plans the in-depth monitor that checks a resource after its live migration (`migration-check`). Only the `continuity` policy
-/// has it.
+/// has this monitor.
 ///
-/// The monitor runs after `migrate_from`, and everything that waits for the resource's start on the target waits for it, too.
-/// If the transition is aborted before the monitor, a later plan makes up for it.
+/// The monitor runs after `migrate_from`. Everything that waits for the resource's start on the target also waits for the
+/// monitor. If the transition is aborted before the monitor has run, a later plan contains the monitor again.
 public final class ArrivalMonitorPlanner {
     private ArrivalMonitorPlanner() {}
 
@@ -40,7 +40,8 @@ public final class ArrivalMonitorPlanner {
                     .ifPresent(check -> plan(draft, resource, move, activity, check));
     }
 
-    /// Whether the monitor's result can neither replace that of the migration nor reset the host.
+    /// Whether the monitor is safe: its result doesn't replace the migration's history entry, and its failure doesn't reset the
+    /// host.
     private static boolean isHarmless(Inventory inventory, Primitive resource) {
         return inventory.cib().pacemaker().recordsMigrationsSeparately()
                 && !OperationOptions.of(

@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Optional;
 
 /// Plans the [ChangeMonitor], which can replace the restart after a parameter change (`on-change=keep`). Also marks the
-/// resource's actions, so that later plans know that it has not been started since the change.
+/// resource's actions, so that later plans know that the resource has not been started since the change.
 public final class ChangeMonitorPlanner {
     private ChangeMonitorPlanner() {}
 
-    /// Plans the monitor, unless the resource is between two nodes: the steps that settle its migration have the new
-    /// parameters.
+    /// Plans the monitor, unless a migration of the resource is unfinished or in doubt. In that case the steps that settle the
+    /// migration carry the new parameters.
     public static void plan(
             PlanDraft draft, Situation situation, Primitive resource, Node node, int checkNumber) {
         var activity = situation.of(resource);
@@ -37,7 +37,8 @@ public final class ChangeMonitorPlanner {
             draft.order(ActionOrder.side(check), ActionOrder.side(resource, then), OrderFlag.PLAIN);
     }
 
-    /// Starts the recurring monitor that settles an [InconclusiveChange].
+    /// Starts the recurring monitor that settles an [InconclusiveChange]: the change monitor has not found the VM, but the agent
+    /// may not have looked for it.
     public static void confirm(
             PlanDraft draft, Situation situation, Primitive resource, Node node, int checkNumber) {
         var probe =
@@ -52,7 +53,7 @@ public final class ChangeMonitorPlanner {
         monitor.setMeta(ChangeMonitor.NAME, Integer.toString(checkNumber));
         monitor.setMeta("timeout", Long.toString(probe.timeout().toMillis()));
         monitor.setMeta("start-delay", "0");
-        // It is expected to fail, which must neither leave it pending nor be counted.
+        // The monitor is expected to fail. That must not leave it pending, or raise the fail count.
         monitor.setMeta("record-pending", "false");
         monitor.setMeta("on-fail", "ignore");
     }
@@ -69,7 +70,7 @@ public final class ChangeMonitorPlanner {
         return check;
     }
 
-    /// Marks the actions of resources that keep running after a change, unless this plan starts them.
+    /// Marks the actions of resources that keep running after a change, unless this plan starts these resources.
     public static void mark(List<Action> chosen, Situation situation, Drift drift) {
         var started = new HashSet<Primitive>();
         for (Action action : chosen)
@@ -81,8 +82,9 @@ public final class ChangeMonitorPlanner {
             var activity = situation.of(resource);
             if (!activity.change().isKept() && !drift.needsChangeMonitor(resource)) continue;
             action.setMeta(ChangeMonitor.KEPT, "1");
-            // A host that correctly reported "not running" would forget the parameters of a VM that
-            // may have arrived.
+            // Expect "running": a host's controller remembers the parameters of a probe that ends
+            // as expected. After an expected "not running" it would forget the former parameters of
+            // a VM that may have arrived.
             if (activity.isLocationUncertain()
                     && action.is(Task.MONITOR)
                     && !action.isRecurring()

@@ -16,8 +16,8 @@ import java.util.Optional;
 
 /// Decides whether a resource moves, and whether it can migrate live.
 ///
-/// As in Pacemaker, a changed definition does not prevent a live migration, and the only state of the target that does is
-/// "unclean".
+/// As in Pacemaker, a changed resource definition does not prevent a live migration. The state of the target prevents it only if
+/// the target is unclean.
 public final class MigrationDecision {
     private final Situation situation;
     private final Assignment assignment;
@@ -75,7 +75,8 @@ public final class MigrationDecision {
         return Optional.empty();
     }
 
-    /// Whether the resource is already active on the target, and stays so. Pacemaker would plan a migration onto that copy.
+    /// Whether the resource is already active on the target, and stays so. Pacemaker would plan a migration to the target all the
+    /// same.
     private boolean keepsCopyOn(Node to, Primitive resource, ResourceActivity activity) {
         return situation.inventory().policy().has(Behavior.RESPECT_STRAY_GUESTS)
                 && resource.options().multipleActive() == MultipleActive.STOP_UNEXPECTED
@@ -83,6 +84,7 @@ public final class MigrationDecision {
                 && activity.halfDone().isEmpty();
     }
 
+    /// Whether live migration is given up because the source node shuts down. Called only if the history forbids migration.
     private boolean isGivenUp(Node from) {
         return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && situation.of(from).shuttingDown();

@@ -18,9 +18,9 @@ import java.util.List;
 
 /// Deletes the histories of live migrations that have failed or were aborted, once the resource's state is certain.
 ///
-/// Pacemaker's controller keeps them until a clean-up. Until then its tools show the resource as failed, or as running
-/// in several places, and its scheduler would restart it. After the deletion the resource is probed again, and nothing
-/// is interrupted. All nodes delete their histories at once, because half of a migration would be misread.
+/// Pacemaker's controller keeps such histories until a clean-up. Until then Pacemaker's tools show the resource as failed, or as
+/// running in several places, and Pacemaker's scheduler would restart the resource. After the deletion the resource is probed
+/// again, and nothing is interrupted. All nodes delete their histories at once, because half of a migration would be misread.
 ///
 /// Histories are deleted only if a probe follows, because otherwise a running VM would count as stopped.
 public final class MigrationHistoryCleanup {
@@ -98,8 +98,8 @@ public final class MigrationHistoryCleanup {
         return false;
     }
 
-    /// Whether the target has a history of the resource, but no `migrate_from`, because it lost its earlier history together
-    /// with its controller.
+    /// Whether the target has a history of the resource, but no `migrate_from`. That happens if the target has lost its earlier
+    /// history together with its controller.
     private static boolean isArrivalMissing(
             OperationHistory source, List<OperationHistory> histories) {
         return source.entries().stream()
@@ -114,8 +114,8 @@ public final class MigrationHistoryCleanup {
                                                         entry.task().equals(Task.MIGRATE_FROM))));
     }
 
-    /// Whether the resource was stopped on the source after its migration, or has come back. A probe that found it
-    /// stopped is not enough for Pacemaker's scheduler.
+    /// Whether the resource was stopped on the source after its migration, or has come back. Pacemaker's scheduler does not
+    /// accept a probe result "not running" in place of that stop.
     private static boolean isFinished(HistoryEntry migrateTo, List<HistoryEntry> entries) {
         return entries.stream()
                 .filter(entry -> HistoryOrder.isNewer(entry, migrateTo))

@@ -17,8 +17,8 @@ import java.util.Set;
 /// Sets the timeouts of the operations of a live migration. [TransferTimeout] has the formula for `migrate_to` and
 /// `migrate_from`.
 ///
-/// The stop that cleans up after a migration gets at least a minute, too. If it fails, the node is fenced although the VM
-/// runs elsewhere, and while a node is being drained a stop can take longer than usual.
+/// The stop that cleans up after a migration gets at least a minute, too. A stop can take longer than usual while a node is being
+/// drained. If the stop times out, the node is fenced although the VM runs elsewhere.
 public final class MigrationTimeout {
     private static final Duration LEAST = Duration.ofMinutes(1);
 
@@ -34,8 +34,8 @@ public final class MigrationTimeout {
 
     /// Raises the timeout of each stop that cleans up after a migration to at least a minute.
     ///
-    /// @param chosen the actions of the transition. Only they show for certain which stops are clean-ups: a resource that can't
-    ///     migrate after all is stopped within the configured time
+    /// @param chosen the actions of the transition. Only these show for certain which stops are clean-ups. If a resource can't
+    ///     migrate after all, its stop keeps the configured timeout
     public static void setOnCleanUps(List<Action> chosen, Policy policy) {
         if (!policy.has(Behavior.GROW_MIGRATION_TIMEOUT)) return;
         Set<Resource> arriving = new HashSet<>();

@@ -16,12 +16,13 @@ import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
 
-/// Ensures that each host's controller has the current parameters of a resource with `on-change=keep` before they change again.
-/// [MigrationHistoryCleanup] uses it.
+/// Ensures that each host's controller has the current parameters of a resource with `on-change=keep` before the parameters
+/// change again. [MigrationHistoryCleanup] uses this class.
 ///
 /// A host stops a resource with the parameters of its own last start, or of its last probe that ended as expected. Arrivals by
-/// migration and recurring monitors don't count. So after a migration the host may have outdated parameters, and after a
-/// clean-up none. In that case it would stop with the new ones, and leave the former guest running.
+/// migration and recurring monitors don't count. So after a migration the host may remember outdated parameters, and after a
+/// clean-up it remembers none. A host that remembers none would call the stop with the changed parameters, and leave the former
+/// guest running.
 final class RememberedParameters {
     private final Situation situation;
     private final Primitive resource;
@@ -52,7 +53,7 @@ final class RememberedParameters {
                         : List.of();
     }
 
-    /// Whether a restart is pending, for whose stop the host must keep the former parameters.
+    /// Whether a restart is pending. The host must keep the former parameters for the stop of that restart.
     private boolean awaitsRestart(OperationHistory history) {
         return history.sinceStart().reversed().stream()
                 .filter(it -> !it.interval().isRecurring() && !it.isLastFailure())
@@ -63,8 +64,8 @@ final class RememberedParameters {
                                         && !ChangeMonitor.confirms(it)));
     }
 
-    /// Returns the nodes whose histories have former parameters. Pacemaker's scheduler would also restart the resource because
-    /// of an arrival with such parameters.
+    /// Returns the nodes whose histories have former parameters. Pacemaker's scheduler would restart the resource even if only a
+    /// `migrate_from` has them.
     List<Node> outdated() {
         return histories.stream()
                 .filter(it -> it.entries().stream().anyMatch(entry -> isOutdated(entry, it.node())))
@@ -84,8 +85,8 @@ final class RememberedParameters {
         };
     }
 
-    /// Plans a monitor that gives the resource's host the current parameters, if a probe there had an unexpected result or its
-    /// history is about to be deleted.
+    /// Plans a monitor whose only purpose is to pass the current parameters to the resource's host. The monitor is needed if a
+    /// probe on that host had an unexpected result, or if the host's history is about to be deleted.
     Optional<Action> planReminder(PlanDraft draft, List<Action> deletions) {
         for (OperationHistory history : histories) {
             Node node = history.node();
@@ -97,7 +98,7 @@ final class RememberedParameters {
             Action check =
                     ChangeMonitorPlanner.check(
                             draft, situation, resource, node, ChangeMonitor.REMINDER);
-            // A deletion aborts the transition.
+            // A deletion aborts the transition, and then only steps of the highest priority begin.
             check.setPriority(Score.INFINITY.points());
             deletion.ifPresent(first -> draft.relate(first, check, OrderFlag.PLAIN));
             check.before().forEach(Relation::take);

@@ -134,7 +134,7 @@ final class InstanceNotificationPlanner {
         if (phase == NotificationPhase.POST) notification.setPriority(INFINITY);
     }
 
-    /// Recurring monitors start after all instances have been notified, even if there is none to notify.
+    /// Recurring monitors start after all instances have been notified, even if no instance gets a notification.
     private void delayMonitors(Primitive primitive, Action done) {
         for (Action action : draft.actionsOf(primitive)) {
             if (action.isRecurring() && !action.is(Task.CANCEL))

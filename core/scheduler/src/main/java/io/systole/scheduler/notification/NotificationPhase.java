@@ -4,8 +4,8 @@ import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Resource;
 
-/// The four phases of clone notifications: `pre` and `post` an operation, each followed by its confirmation, when all instances
-/// have been notified.
+/// The four phases of clone notifications: `pre` before an operation and `post` after it, and a confirmation of each. A
+/// confirmation is reached when all instances have been notified.
 enum NotificationPhase {
     PRE("pre"),
     PRE_CONFIRMED("confirmed-pre"),

@@ -32,7 +32,8 @@ public final class Notifications {
         for (TaskName task : tasks) across(draft, clone, task);
     }
 
-    /// The notifications after one operation are confirmed before those for the next one begin.
+    /// Orders the notifications of different operations: for example, those after the stop are confirmed before the start is
+    /// announced.
     private static void across(PlanDraft draft, Clone clone, TaskName task) {
         switch (task) {
             case Task.STOP -> relate(draft, clone, Task.STOP, Task.START);

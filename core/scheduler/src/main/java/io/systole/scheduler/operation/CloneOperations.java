@@ -10,7 +10,7 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import java.util.List;
 
-/// Plans the operations of a clone's instances, and the clone's milestones: the pseudo-actions before and after them.
+/// Plans the operations of a clone's instances, and the clone's milestones: the pseudo-actions before and after these operations.
 final class CloneOperations {
     private CloneOperations() {}
 
@@ -24,8 +24,8 @@ final class CloneOperations {
 
     /// Adds the milestones start, running, stop and stopped of a clone, or of a bundle, whose instances are its containers.
     ///
-    /// The stop of a clone that only loses instances is *migratable*: resources that depend on it may migrate live. If
-    /// an instance moves or restarts anywhere, it is not.
+    /// The stop of a clone that only loses instances is *migratable*: resources that depend on it may migrate live. If any
+    /// instance moves or restarts, the clone's stop is not migratable.
     static void milestones(Planning planning, Resource collective, List<Resource> instances) {
         var planned = new PlannedTasks(planning.draft());
         boolean active = false;

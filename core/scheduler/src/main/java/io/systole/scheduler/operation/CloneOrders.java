@@ -17,8 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Adds the implicit orders of a clone: its instances start, stop and change roles between the clone's milestones
-/// (pseudo-actions such as "start" and "running"), one after the other if it is `ordered`.
+/// Adds the implicit orders of a clone: its instances start, stop and change roles between the clone's milestones (pseudo-actions
+/// such as "start" and "running"). In an `ordered` clone they do so one after the other.
 final class CloneOrders {
     private final LifecycleOrders lifecycle;
 

@@ -41,7 +41,8 @@ public final class ConfigurationChanges {
         for (Difference difference : planning.drift().differences()) changes.plan(difference);
     }
 
-    /// Plans the actions for definitions that can be compared only after bundle containers have been assigned to hosts.
+    /// Plans the actions for changed bundle connections. Their parameters can be compared only after the containers have been
+    /// assigned to hosts.
     public static void planDeferred(Planning planning) {
         var drift = planning.drift();
         var changes = new ConfigurationChanges(planning);
@@ -95,7 +96,8 @@ public final class ConfigurationChanges {
         }
     }
 
-    /// Whether a restart is postponed, because a resource that the cluster can't stop needs this one.
+    /// Whether the difference calls for a restart that is postponed, because a dependant that the cluster can't stop needs the
+    /// resource.
     private boolean isPostponed(Difference difference) {
         return difference instanceof Difference.RestartNeeded
                 && assignment

@@ -103,6 +103,8 @@ final class GroupOrders {
         }
     }
 
+    /// Orders a member after the previous one. If the member runs although the previous one doesn't, the member stops before the
+    /// previous one starts.
     private void chain(
             Primitive member,
             Primitive previous,

@@ -107,7 +107,7 @@ public final class LifecycleOrders {
     }
 
     private void ofPrimitive(Primitive resource) {
-        // Only what was known before placement counts here.
+        // A resource that only the placement has made unmanaged still gets these orders.
         if (!situation.of(resource).managed() || constraints.isFrozen(resource)) return;
         if (!handover.startsBeforeStop(resource))
             order(
@@ -144,7 +144,8 @@ public final class LifecycleOrders {
         }
         Node target = assignment.node(resource).orElse(null);
         for (Node node : assignment.initialNodes(resource)) {
-            // Pacemaker's graph numbers such an action for each node, also where nothing arrives.
+            // Create the pseudo-action even where nothing arrives: Pacemaker numbers one for each
+            // node.
             Action freed = freed(node);
             if (node != target) continue;
             draft.order(ActionOrder.side(freed), end(resource, START), CAPACITY);
@@ -165,6 +166,7 @@ public final class LifecycleOrders {
         return freed;
     }
 
+    /// Orders a resource relative to its launcher, the VM or container that contains it.
     private void launchedOrders(Primitive resource, Primitive launcher) {
         if (resource.isConnection()) order(launcher, MONITOR, resource, STOP, OrderFlag.PLAIN);
         boolean runsOnTheGuest =

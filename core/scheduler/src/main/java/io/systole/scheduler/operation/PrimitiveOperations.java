@@ -28,8 +28,7 @@ import java.util.Optional;
 /// Plans the operations that take one primitive from its current node and role to the assigned ones, including its monitors and
 /// live migration.
 ///
-/// A resource that stays where it is gets an optional stop and start all the same, which orders can turn into a
-/// restart.
+/// A resource that stays where it is still gets an optional stop and start. Orders can turn these into a restart.
 final class PrimitiveOperations {
     private final Planning planning;
     private final PlanDraft draft;
@@ -86,9 +85,9 @@ final class PrimitiveOperations {
                 draft, resource, move, activity, planning.situation().inventory());
     }
 
-    /// Whether the resource is active only on lost hosts. Fencing deletes the record of its migration, and a paused copy that
-    /// is still left by then would be mistaken for the resource. So that copy's stop must not wait for dependants, which may
-    /// wait for the fencing.
+    /// Whether the resource is active only on lost hosts. Fencing deletes the record of the resource's migration. A paused domain
+    /// that the migration has left on another host would then be mistaken for the resource. So the stop of that domain must not
+    /// wait for dependants, which may wait for the fencing.
     private boolean isLostWithItsHost() {
         var situation = planning.situation();
         return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
@@ -98,7 +97,7 @@ final class PrimitiveOperations {
                                 situation.of(it).isClean() || situation.of(it).isBeingEvacuated());
     }
 
-    /// Stops the leftovers of a migration before the failed resource itself. Otherwise a paused copy elsewhere would be
+    /// Stops the leftovers of a migration before the failed resource itself. Otherwise a paused domain on another host would be
     /// mistaken for the resource.
     private void stopLeftoversFirst() {
         if (!activity.failed()
@@ -135,12 +134,13 @@ final class PrimitiveOperations {
         return !activity.failed() && isBlocked();
     }
 
-    /// A resource that is unmanaged only until it is known where it runs doesn't count as blocked.
+    /// Whether the resource is blocked. A resource in doubt doesn't count: it is unmanaged only until its location is known.
     private boolean isBlocked() {
         return planning.assignment().isBlocked(resource) && !activity.isLocationUncertain();
     }
 
-    /// A partial migration doesn't count, because the resource is expected on both nodes.
+    /// Whether the resource is active on several nodes. A partial migration doesn't count, because the resource is expected on
+    /// both nodes.
     private boolean isMultiplyActive() {
         if (activity.halfDone().isPresent()) return false;
         if (resource.options().requires().needsFencing()) return activity.active().size() > 1;
@@ -227,8 +227,8 @@ final class PrimitiveOperations {
             draft.obtain(resource, Task.START, node, need);
         }
         if (node.isPresent() && isExpected(node.get(), restarting)) start.setPseudo(true);
-        // Resources that were stopped with a disabled VM must not start because someone runs that
-        // VM by hand.
+        // Someone runs a disabled VM by hand. The resources that were stopped together with the VM
+        // must not start because of that.
         if (activity.migration() instanceof MigrationState.Stray
                 && resource.targetRole() == Role.STOPPED) start.setRunnable(false);
     }

@@ -22,11 +22,12 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Selects the actions of a settled draft that go into the transition, and the actions that each of them waits for. It proceeds
-/// resource by resource, newest action first, and ends with the actions without a resource.
+/// Selects the actions that go into the transition, and the actions that each of them waits for. This happens when it is settled
+/// which actions are required and runnable. The selection proceeds resource by resource, newest action first, and ends with the
+/// actions without a resource.
 ///
-/// The sequence matters. A clone's notifications are created when its turn comes, so actions chosen earlier do not wait
-/// for actions that become necessary only then.
+/// The sequence matters. A clone's notifications are created only when the selection reaches the clone, and may make further
+/// actions necessary. Actions that were chosen earlier don't wait for these.
 public final class ActionSelection {
     private final PlanDraft draft;
     private final Situation situation;
@@ -63,9 +64,9 @@ public final class ActionSelection {
         return selection.chosen;
     }
 
-    /// Drops orders after stops that will not happen, because the node can't be reached and isn't fenced either. Only
-    /// stops and arrivals on a node that is fenced afterwards need not wait for them: a resource that is to be started
-    /// may still run there.
+    /// Lets actions go ahead without a stop that will not happen, because its node is unreachable and isn't fenced either. This
+    /// applies only to other stops, and to `migrate_from` on a node that is evacuated before its fencing. Starts keep waiting,
+    /// because the resource to be started may still run on the unreachable node.
     private void waiveUnreachable() {
         var reachable = new BitSet();
         for (Action action : chosen) reachable.set(action.id());
@@ -82,8 +83,8 @@ public final class ActionSelection {
         }
     }
 
-    /// Whether both are stops on a node that shuts down, and the first is of a managed resource, so that it only waits for a
-    /// blocked stop.
+    /// Whether both actions are stops on a node that shuts down, and `stop` belongs to a managed resource. Then the node is
+    /// reachable, and `stop` is missing only because it waits for a blocked stop.
     private boolean isOnlyHeldUp(Action stop, Action then) {
         return then.is(Task.STOP)
                 && stop.node().equals(then.node())
@@ -161,7 +162,8 @@ public final class ActionSelection {
         return condition.online() && (!condition.unclean() || isEvacuation(action, condition));
     }
 
-    /// Before a node is fenced, resources leave it live, and unfinished migrations to it are completed.
+    /// Whether the action is a migration step on a node that is evacuated before its fencing. Resources leave such a node live,
+    /// and unfinished migrations to the node are completed.
     private static boolean isEvacuation(Action action, NodeCondition condition) {
         return condition.isBeingEvacuated() && action.task().isMigration();
     }

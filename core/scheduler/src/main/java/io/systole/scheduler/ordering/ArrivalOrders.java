@@ -16,8 +16,9 @@ import io.systole.scheduler.situation.Situation;
 import java.util.Collections;
 import java.util.List;
 
-/// Orders the start or incoming migration of a dependant after only those instances of its dependency that it will use. This is
-/// one of the rules of [DependencyOrders]. For `web`, which migrates to xen2:
+/// Makes the start or incoming migration of a dependant wait only for the instances that it will use, instead of its whole
+/// dependency. This is one of the rules of [DependencyOrders]. Example: `web` depends on the clone `disk`, and migrates to xen2.
+/// In the code, `disk` is the `supplier`, each of its instances a `server`, and `web` the `user`.
 ///
 /// ```
 /// disk start on xen2 ─┬─> web arrives            disk start on xen2 ─> web arrives
@@ -51,7 +52,8 @@ record ArrivalOrders(
                             new Event(server, supplier.task()),
                             dependant,
                             dispensable ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS) : flags);
-                    // It may keep running without the dependency, but not start without it.
+                    // The dependant may keep running without its dependency, but may not start
+                    // without it.
                     if (dispensable
                             && flags.has(OrderFlag.GATE)
                             && !(supplier.resource() instanceof Clone)
@@ -73,7 +75,8 @@ record ArrivalOrders(
         return activity.migratable() && !activity.active().equals(List.of(to));
     }
 
-    /// The start of a clone does not wait for an instance of which only some members can start.
+    /// Makes the dependant wait for the members of a cloned group on its node, if only some members can start. The clone's own
+    /// start does not wait for such an instance.
     private void awaitIncompleteInstance(Event supplier, Event dependant) {
         if (!(supplier.resource() instanceof Clone clone)) return;
         var node = assignment.location(dependant.resource());
@@ -92,7 +95,8 @@ record ArrivalOrders(
         }
     }
 
-    /// Makes the dependant wait until instances that are leaving its target have gone, so that it does not begin to use them.
+    /// Delays the dependant's arrival until the instances that leave its target have gone. Otherwise the dependant would begin to
+    /// use these instances.
     private void awaitLeavingInstances(Event supplier, Primitive user) {
         Node to = assignment.node(user).orElseThrow();
         if (situation.of(user).active().contains(to)) return;
@@ -105,9 +109,9 @@ record ArrivalOrders(
                         OrderFlag.YIELDS);
     }
 
-    /// Whether the dependant may keep running regardless of this instance. A VM that runs without its dependency keeps running
-    /// while that stays down; [RestartsAfterBoot] restarts it when the dependency comes up. No resource is restarted because an
-    /// instance starts on its node, or is blocked there, while other instances stay up.
+    /// Whether the dependant may keep running regardless of this instance. A VM that already runs without its dependency keeps
+    /// running while the dependency stays down; [RestartsAfterBoot] restarts the VM when the dependency comes up. And while other
+    /// instances stay up, no dependant is restarted because an instance starts, or is blocked, on its node.
     private boolean isDispensable(Event supplier, Primitive server, Primitive user, Node to) {
         if (!canKeepRunning(user)) return false;
         boolean ofClone = supplier.resource() instanceof Clone;

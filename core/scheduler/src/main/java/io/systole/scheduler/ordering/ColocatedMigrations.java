@@ -14,11 +14,11 @@ import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.plan.PlanDraft;
 import java.util.Optional;
 
-/// Adds orders that keep a mandatory colocation satisfied during a live migration, even without an ordering constraint. Only
-/// the `continuity` policy has them.
+/// Adds orders that keep a mandatory colocation satisfied during a live migration, even without an ordering constraint. Only the
+/// `continuity` policy has these orders.
 ///
-/// The migration may fail, so the resource's partner stays on the source until it has left. On the target the
-/// partner is ready before it arrives. Partners that both migrate live stay up, and don't wait for each other.
+/// Example: `web` must run with `disk`, and migrates. The migration may fail, so `disk` stays on the source until `web` has left.
+/// On the target, `disk` is ready before `web` arrives. If both migrate live, both stay up and neither waits for the other.
 record ColocatedMigrations(PlanDraft draft, Needs needs) {
     void add(Assignment assignment) {
         for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);

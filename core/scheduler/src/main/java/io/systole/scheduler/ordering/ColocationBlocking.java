@@ -55,8 +55,9 @@ final class ColocationBlocking {
         return false;
     }
 
-    /// Under `continuity` a resource that can migrate and stays on its node isn't stopped because its partner can't be
-    /// started: either the partner has not been running beside it, or the partner is blocked and stays where it is.
+    /// Whether the dependent keeps running although its primary can't be started. Under `continuity` that holds for a migratable
+    /// dependent that stays on its node, in two cases: the primary has not been running on that node, or the primary is blocked
+    /// and stays where it is.
     private boolean keepsRunningWithout(Resource dependent, Resource primary) {
         return situation.inventory().policy().has(Behavior.KEEP_BESIDE_BLOCKED)
                 && dependent instanceof Primitive primitive
@@ -71,9 +72,11 @@ final class ColocationBlocking {
                         .isPresent();
     }
 
-    /// Makes the dependent's actions unrunnable. A group or clone is blocked before its children, because the last blocked
-    /// child spreads the block further, with its name as the reason. Before the propagation runs nothing is updated, so that
-    /// the reported reason is the colocation, not an order.
+    /// Makes the dependent's actions unrunnable. A group or clone is blocked before its children. The last child to be blocked
+    /// then passes the block on, and is named as the reason.
+    ///
+    /// Until [RequirementPropagation] has begun, the change is not passed along the orders. So the reported reason is the
+    /// colocation, not an order.
     private void block(
             Resource dependent, TaskName task, Action because, RequirementPropagation propagation) {
         Resource primary = because.resource().orElseThrow();

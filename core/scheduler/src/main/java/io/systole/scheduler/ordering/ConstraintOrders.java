@@ -19,8 +19,8 @@ import java.util.Optional;
 public final class ConstraintOrders {
     private ConstraintOrders() {}
 
-    /// Under `pacemaker` a dependant depends on the whole first resource, under `continuity` only on the instances it
-    /// uses.
+    /// Adds the orders. Under `pacemaker` a dependant depends on the whole `first` resource of a constraint. Under `continuity`
+    /// it depends only on the instances that it uses.
     public static void add(Planning planning) {
         if (planning.situation().inventory().policy().has(Behavior.DEPEND_ON_USED_INSTANCES))
             DependencyOrders.add(planning);
@@ -38,7 +38,7 @@ public final class ConstraintOrders {
         }
     }
 
-    /// Adds a *gate*: a pseudo-action that can run if at least the ordering's minimum of `firsts` can.
+    /// Adds a *gate*: a pseudo-action that can run if at least `ordering.minimum()` of the `firsts` can run.
     ///
     /// @param thens events that wait for the gate
     static void addGate(

@@ -16,8 +16,9 @@ import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.situation.Situation;
 import java.util.Set;
 
-/// Orders the stop or outgoing migration of a dependant before the stops of only those instances of its dependency that it
-/// uses. This is one of the rules of [DependencyOrders]. For `web` on xen1:
+/// Makes only the instances that a dependant uses wait with their stop until the dependant has stopped or migrated away. This is
+/// one of the rules of [DependencyOrders]. Example: `web` runs on xen1, and depends on the clone `disk`. In the code, `disk` is
+/// the `supplier`, each of its instances a `server`, and `web` the `user`.
 ///
 /// ```
 /// web leaves ─┬─> disk stop on xen1            web leaves ─> disk stop on xen1
@@ -30,8 +31,8 @@ record DepartureOrders(
         ServingInstances serving,
         InstanceHandover handover,
         MinimumOrders minima) {
-    /// Adds the orders for one dependant. It can't migrate live if it also needs one of these instances on its target, and that
-    /// instance can't run on both nodes at once.
+    /// Adds the orders for one dependant. The dependant can't migrate live if it needs the same instance on its source and its
+    /// target, and that instance can't run on both nodes at once.
     void add(Ordering.Pair pair, Event dependant, Event supplier) {
         OrderFlags flags = ConstraintOrders.flags(pair.force(), dependant.task());
         if (!(dependant.resource() instanceof Primitive user) || !situation.of(user).isActive()) {
@@ -61,8 +62,8 @@ record DepartureOrders(
                 flags.has(OrderFlag.PULLS_FIRST) ? flags.with(OrderFlag.LEAVES_FIRST) : flags;
         boolean startsAfterOthers = startsAfterOthers(supplier, arriving);
         for (Primitive server : leaving) {
-            // A failed instance can't be held, so a dependant that stays on its node restarts, and
-            // then uses another instance.
+            // A failed instance can't be kept running. So a dependant that stays on its node
+            // restarts, and then uses another instance.
             boolean restarts =
                     servedBy == ServedBy.OTHER_NODES
                             && minimum.isEmpty()
@@ -97,7 +98,8 @@ record DepartureOrders(
         }
     }
 
-    /// An instance whose probe has failed may be promoted, although no demotion is planned for it.
+    /// Orders the dependant's departure before the stops of failed instances. An instance whose probe has failed may really be
+    /// promoted, although no demotion is planned for it.
     private void precedeRecoveries(Event dependant, Resource supplier) {
         for (Primitive server :
                 serving.now(supplier, Task.STOP, situation.of(dependant.resource()).active()))

@@ -16,9 +16,11 @@ import io.systole.scheduler.planning.Planning;
 /// Translates ordering constraints under the `continuity` policy, where a running resource depends only on the instances that
 /// it uses.
 ///
-/// Until the resource has left its node, it uses the instance there. Before it arrives on its target, it needs the instance
-/// there. Instances on other nodes don't matter. Without an instance on its node, or if a minimum is enough, it depends on the
-/// instances that stay up; if too few do, on the whole dependency, as under `pacemaker`. Members of a group are treated
+/// Example: `web` is ordered after the clone `disk`. Until `web` has left its node, it uses the `disk` instance on that node.
+/// Before `web` arrives on its target, it needs the instance on the target. Instances on other nodes don't matter.
+///
+/// If the node of `web` has no instance, or if the constraint needs only a minimum of instances, `web` depends on the instances
+/// that stay up. If too few stay up, `web` depends on the whole clone, as under `pacemaker`. Members of a group are treated
 /// separately.
 ///
 /// A resource that doesn't run yet waits for the whole dependency, because that interrupts nothing. The rules are in

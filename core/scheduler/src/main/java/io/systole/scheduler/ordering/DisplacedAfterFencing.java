@@ -7,8 +7,9 @@ import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import java.util.function.Predicate;
 
-/// Delays the stop of a resource that is displaced by another one until after the fencing that the other one has to wait for.
-/// If the fencing fails, the stop would have been needless.
+/// Delays the stops of displaced resources until after fencing. Example: `db` is recovered from a lost node, and displaces `web`
+/// from node1. `db` can't start before the lost node is fenced, so `web` stops only after the fencing. If the fencing fails,
+/// `web` keeps running.
 public final class DisplacedAfterFencing {
     private DisplacedAfterFencing() {}
 

@@ -19,13 +19,15 @@ import java.util.Optional;
 /// Whether an action counts as required, runnable and migratable when an order is applied to it. For a group, clone or bundle,
 /// this is derived from the actions of its children.
 ///
-/// If the order has a node, a clone's action is required only if an instance on that node requires it. So a start
-/// elsewhere doesn't restart dependants here. The action is runnable if that of any instance is.
+/// If the order's other action has a node, a clone's action is required only if an instance on that node requires it. So the
+/// start of an instance on node2 doesn't restart dependants on node1. A clone's action is runnable if the action of any instance
+/// is runnable.
 record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
 
-    /// Computes these properties, and stores in the action of a collective what follows for certain from its children.
+    /// Computes these properties. As a side effect, marks the action of a group, clone or bundle as required or unrunnable, if
+    /// that follows for certain from its children.
     static final class Calculator {
-        /// @param revision the revision of the draft when it was computed
+        /// @param revision the revision of the draft when `effective` was computed
         private record Computed(int revision, EffectiveAction effective) {}
 
         private final PlanDraft draft;

@@ -13,11 +13,11 @@ import io.systole.scheduler.situation.Situation;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Breaks ordering cycles when a node is evacuated before it is fenced: the live migrations away from it must not wait for
+/// Breaks ordering cycles when a node is evacuated before it is fenced: the live migrations away from the node must not wait for
 /// anything that comes after the fencing. (Orders that rule out a live migration have been applied before.)
 ///
-/// If a migration waits for capacity on its target, the resources that free it don't wait for failed resources that
-/// stop with the fenced node. Clone instances don't wait for other instances that stop with it.
+/// A migration may wait for other resources to stop and free capacity on its target. These stops then don't wait for failed
+/// resources that stop only by the fencing. Nor do clone instances wait for the instance on the fenced node.
 record EvacuationLoops(
         PlanDraft draft, Situation situation, Assignment assignment, ActionInputs inputs) {
     void disable() {

@@ -12,8 +12,8 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 
-/// Adds orders to the draft between [Event]s, the resource and task on each side of an ordering constraint. The rules of
-/// [DependencyOrders] share it.
+/// Adds orders between [Event]s to the draft. An event is one side of an ordering constraint: a resource and a task. The rules of
+/// [DependencyOrders] share this helper.
 record EventOrders(PlanDraft draft, Situation situation) {
     void add(Event first, Event then, OrderFlag flag, OrderFlag... more) {
         add(first, then, OrderFlags.of(flag, more));
@@ -34,12 +34,12 @@ record EventOrders(PlanDraft draft, Situation situation) {
         add(new Event(first.resource(), end), then, OrderFlag.PLAIN, OrderFlag.YIELDS);
     }
 
-    /// Splits a dependant's event into those of its parts, if any of them runs.
+    /// Splits the event of a group or clone into one event per primitive, if any of the primitives runs.
     List<Event> dependants(Event event) {
         return situation.of(event.resource()).isActive() ? event.parts() : List.of(event);
     }
 
-    /// Adds [OrderFlag#YIELDS] for an optional ordering, so that it is dropped where it can't be kept.
+    /// Adds [OrderFlag#YIELDS] for an optional ordering, so that the order is dropped if it would close a cycle.
     static OrderFlags withYield(OrderFlags flags, Ordering.Pair pair) {
         return pair.force() == Force.OPTIONAL ? flags.with(OrderFlag.YIELDS) : flags;
     }

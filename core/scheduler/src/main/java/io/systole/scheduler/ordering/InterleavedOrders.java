@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/// Applies an order between two clones or bundles with `interleave=true`, so that each instance depends only on the other one's
-/// instance on its node.
+/// Applies an order between two clones or bundles with `interleave=true`: an instance of the one depends only on its partner, the
+/// instance of the other on the same node.
 final class InterleavedOrders {
     private final PlanDraft draft;
     private final Situation situation;
@@ -47,7 +47,7 @@ final class InterleavedOrders {
 
     /// Relates the instances on each node, and applies `rule` to each pair.
     ///
-    /// @return whether a relation was added, or an instance without the partner it needs was kept from running
+    /// @return whether a relation was added, or an instance was kept from running because its partner is missing
     boolean relate(Action first, Action then, OrderFlag flag, BiConsumer<Action, Action> rule) {
         boolean current = first.key().endsWith("_stopped_0") || first.key().endsWith("_demoted_0");
         boolean changed = false;
@@ -67,14 +67,16 @@ final class InterleavedOrders {
         return changed;
     }
 
-    /// Others wait for the resource inside a container to come up, but for the container to stop.
+    /// Returns the partner's action that is waited for. In a bundle that is the stop of the container, but any other task of the
+    /// resource inside.
     private Optional<Action> comesFirst(Resource neighbour, TaskName task) {
         TaskName atomic = task.atomic();
         Resource actor = atomic.equals(Task.STOP) ? neighbour : inside(neighbour);
         return draft.newest(actor, actor instanceof Primitive ? atomic : task);
     }
 
-    /// For promotions and demotions the resource inside a container waits, otherwise the container.
+    /// Returns the instance's action that waits. In a bundle that is a promotion or demotion of the resource inside, but any
+    /// other task of the container.
     private Optional<Action> comesThen(Resource instance, TaskName task) {
         TaskName atomic = task.atomic();
         boolean concernsRole = atomic.equals(Task.PROMOTE) || atomic.equals(Task.DEMOTE);

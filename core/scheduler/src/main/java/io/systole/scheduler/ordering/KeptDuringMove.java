@@ -12,11 +12,11 @@ import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
-/// Weakens ordering constraints with `on-move=keep`, so that the dependant keeps running during a planned move of its
-/// dependency. Only the sequence remains, if both have actions anyway.
+/// Weakens ordering constraints with `on-move=keep`, so that the dependant keeps running during a planned move of its dependency.
+/// If both resources have actions anyway, these still happen in the constraint's sequence.
 ///
-/// If the dependency has failed or is stopped for good, the ordering holds in full. If a minimum of several dependencies is
-/// enough, that many must keep running.
+/// If the dependency has failed or is stopped for good, the ordering holds in full. An ordering that needs only a minimum of
+/// several dependencies is weakened only if that minimum keeps running.
 record KeptDuringMove(Situation situation, Constraints constraints, Assignment assignment) {
     /// Returns the weakened flags if the dependant keeps running, or empty if the ordering holds in full.
     Optional<OrderFlags> flags(Ordering.Pair pair) {

@@ -22,8 +22,9 @@ import java.util.List;
 /// Derives orders for `migrate_to` and `migrate_from` from the orders between starts and stops, for resources that may migrate
 /// live instead.
 ///
-/// If both migrate, the first arrives before the second leaves. If only the second migrates, it leaves after the first
-/// has started or stopped. Requirements and gates still apply to the starts and stops only.
+/// Example: `web` is ordered after `db`. If both migrate, `db` arrives before `web` leaves (but see [#waitsForArrival]). If only
+/// `web` migrates, it leaves after `db` has started or stopped. The derived orders only set a sequence: they make no action
+/// required or unrunnable.
 final class MigrationOrderTranslator {
     private final Situation situation;
 
@@ -94,9 +95,9 @@ final class MigrationOrderTranslator {
         }
     }
 
-    /// Under `pacemaker` the resources of a chain migrate one after another. Under `continuity` a dependency stays up
-    /// while it migrates, so the next one doesn't wait. Exceptions are the members of a group, the connection to a
-    /// guest node, which follows the guest, and `kind=Serialize`.
+    /// Whether a dependant's migration waits until its dependency has arrived. Under `pacemaker` it always waits. Under
+    /// `continuity` it doesn't, because the dependency stays up while it migrates. The exceptions are group members,
+    /// `kind=Serialize`, and the connection to a guest node, which follows the guest.
     private boolean waitsForArrival(ActionOrder order, Resource then) {
         return !situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
                 || order.flags().has(OrderFlag.SERIAL)

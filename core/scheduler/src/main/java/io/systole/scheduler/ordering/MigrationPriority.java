@@ -20,12 +20,15 @@ import java.util.stream.Collectors;
 /// Sorts the migrations of a transition under the `continuity` policy: first the one with the longest chain of dependants, then
 /// the largest VM, then the one chosen first.
 ///
-/// The chain includes dependants that migrate as well but don't wait for it: if only some can migrate at once,
+/// The chain includes dependants that migrate in parallel with their dependency. So if only some VMs can migrate at once,
 /// dependencies go first. The controller starts migrations in the order in which the graph lists them.
 public final class MigrationPriority {
     private final List<Action> chosen;
     private final Map<Action, List<Action>> predecessors = new HashMap<>();
+
+    /// The number of each action's followers that [#measure] has not handled yet.
     private final Map<Action, Integer> waiting = new HashMap<>();
+
     private final Map<Action, Integer> lengths = new HashMap<>();
 
     private MigrationPriority(List<Action> chosen) {
@@ -44,7 +47,7 @@ public final class MigrationPriority {
     }
 
     /// Moves the migrations to the end if a stopped resource is to be started, so that a controller that is short of job slots
-    /// spends them on that resource first.
+    /// starts that resource first.
     private static List<Action> startsFirst(List<Action> actions) {
         Set<Primitive> stopping =
                 actions.stream()

@@ -12,11 +12,11 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.plan.Relation;
 import java.util.List;
 
-/// Makes `migrate_to` wait until the target is ready, as a start there would: for its unfencing, and for the stops of resources
-/// that the VM must not run beside. Only the `continuity` policy adds these orders.
+/// Makes `migrate_to` wait until the target node is ready, as a start on that node would. The target must be unfenced, and
+/// resources that the VM must not run beside must have stopped there. Only the `continuity` policy adds these orders.
 ///
-/// The VM runs on the target before its pseudo-start, so waiting before that would be too late. Two VMs that swap
-/// places wait for each other; the next planning round resolves that.
+/// A migrating VM's start is only a pseudo-action, and comes when the VM already runs on the target. So delaying the start would
+/// not be enough. Two VMs that swap places wait for each other; the scheduler then detects the deadlock and plans again.
 record MigrationTargetOrders(PlanDraft draft, Assignment assignment) {
     void add() {
         for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);

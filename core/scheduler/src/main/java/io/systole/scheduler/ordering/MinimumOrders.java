@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Adds the orders for a dependant that needs only a minimum of instances (`clone-min`, `require-all=false`). This is one of
-/// the rules of [DependencyOrders]. For a running `web` that needs one `disk`, while the one on xen3 stays up:
+/// Adds the orders for a dependant that needs only a minimum of instances (`clone-min`, `require-all=false`). This is one of the
+/// rules of [DependencyOrders]. Example: a running `web` needs one instance of `disk`, and the instance on xen3 stays up.
 ///
 /// ```
 /// disk start on xen2 ─┬─> any one ─> web arrives on xen2            disk start on xen2 ─> web arrives on xen2
@@ -55,8 +55,8 @@ final class MinimumOrders {
                         .add(atLeast);
     }
 
-    /// If enough instances stay up, a running dependant waits only for an instance that starts on its target. If the
-    /// order is optional, a missing minimum doesn't stop it.
+    /// Adds the orders of one constraint. If enough instances stay up, a running dependant waits only for an instance that starts
+    /// on its target. If the ordering is optional, a running dependant keeps running even without the minimum.
     void add(Ordering.AtLeast ordering) {
         var waiting = new ArrayList<Event>();
         var kept = new ArrayList<Event>();
@@ -73,7 +73,8 @@ final class MinimumOrders {
                 else waiting.add(dependant);
                 if (!relies || enoughStayUp(ordering)) continue;
                 needsRollingRestart = true;
-                // The instances restart in turn, so a start has to wait for one that stays up.
+                // The instances restart in turn, so the dependant's start has to wait for an
+                // instance that stays up.
                 if (ordering.force() == Force.MANDATORY
                         && movesByRestart((Primitive) dependant.resource())) waiting.add(dependant);
             }
@@ -97,7 +98,8 @@ final class MinimumOrders {
                 && assignment.node(user).filter(it -> !activity.active().contains(it)).isPresent();
     }
 
-    /// For a group, returns the event of a member without a node, if any, because the group can count as started without it.
+    /// Returns the event to wait for. For a group with a member that has no node, that is this member's event, because the group
+    /// can count as started without the member.
     private Event weakestPart(Event first) {
         if (!(first.resource() instanceof Group) || !first.comesUp()) return first;
         return first.parts().stream()
@@ -139,7 +141,7 @@ final class MinimumOrders {
         return keptDuringMove.isKept(ordering, user);
     }
 
-    /// Returns the ordering with a minimum of which this order is the inverse.
+    /// If `inverse` is the stop direction of a symmetric ordering with a minimum, returns that ordering.
     Optional<Ordering.AtLeast> mirroredBy(Ordering.Pair inverse) {
         return byConstraint.getOrDefault(inverse.constraintId(), List.of()).stream()
                 .filter(it ->

@@ -47,7 +47,7 @@ final class OrderFlagRules {
         OrderFlag.SHOWS_FIRST
     };
 
-    /// Flags for which the state of the first matters on the node of the second.
+    /// Flags for which a clone's `first` action is judged only by its instances on the node of `then`.
     private static final OrderFlags PER_NODE =
             OrderFlags.of(
                     OrderFlag.PULLS_THEN,
@@ -238,8 +238,8 @@ final class OrderFlagRules {
             };
         }
 
-        /// Applies a flag to one pair. A member of a collective is updated at once, because the collective depends on
-        /// it.
+        /// Applies a flag to one pair. A member of a collective is updated at once, because the collective's state is derived
+        /// from its members.
         private Change act(OrderFlag flag, Action from, Action to, EffectiveAction seen) {
             return trackChanges(from, to, () -> rules.apply(flag, from, to, seen));
         }
@@ -254,7 +254,7 @@ final class OrderFlagRules {
             return new Change(fromChanged, toChanged);
         }
 
-        /// Applies a flag to the action of an instance, and updates the actions after it at once.
+        /// Applies a flag to the action of an instance, and immediately updates the actions that follow.
         private Change actOnInstance(
                 OrderFlag flag,
                 Action from,

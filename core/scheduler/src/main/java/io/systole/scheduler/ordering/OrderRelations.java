@@ -28,8 +28,8 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
         }
     }
 
-    /// Returns the earlier actions of an order. If there are none, creates a placeholder, which can't run and so blocks actions
-    /// that require it.
+    /// Returns the earlier actions of an order. If there are none, creates a placeholder, which can't run and so blocks the later
+    /// actions that depend on it.
     private List<Action> firsts(ActionOrder order, Resource resource) {
         var found = matching(order.first());
         if (!found.isEmpty()) return found;
@@ -57,8 +57,8 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
             draft.relate(first, then, flagsWithCleanUp(first, then, flags));
     }
 
-    /// Adjusts the flags for the clean-up stop after a migration. The resource's dependants don't wait for that stop; its
-    /// dependencies on that node do.
+    /// Adjusts the flags for the clean-up stop after a migration. That stop has no order with the resource's dependants. The
+    /// resource's dependencies on that node wait for the stop.
     private static OrderFlags flagsWithCleanUp(Action first, Action then, OrderFlags flags) {
         boolean ofOthers =
                 first.resource().isPresent()

@@ -92,7 +92,7 @@ final class PairRules {
         if (then.isRequired() && first.isOptional()) require(first, then);
     }
 
-    /// Applies [OrderFlag#ONE_WAY]: if `first` can't run, it blocks `then`, required or not.
+    /// Applies [OrderFlag#ONE_WAY]: if `first` can't run, `then` can't run either, whether `then` is required or not.
     private void oneWay(Action first, Action then) {
         if (first.isRunnable() || then.resource().isEmpty()) return;
         if (then.isOptional() && isDone(then, then.resource().get())) return;
@@ -119,6 +119,7 @@ final class PairRules {
         suggestReason(action, ActionReason.Effect.REQUIRED, because);
     }
 
+    /// Whether a hold keeps the action's resource running, so that `because`, an action of another resource, has no effect.
     private boolean survives(Action action, Action because) {
         return !action.isOfSameResourceAs(because)
                 && action.resource().filter(assignment.holds()::keepsRunning).isPresent();

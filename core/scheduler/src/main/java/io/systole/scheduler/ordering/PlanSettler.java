@@ -13,8 +13,8 @@ import io.systole.scheduler.plan.Relation;
 import io.systole.scheduler.planning.Planning;
 import java.util.List;
 
-/// Settles the draft plan after all stages have added their actions: turns orders into relations, and derives from them which
-/// actions are required and which can run.
+/// Settles the draft plan after all stages have added their actions: turns orders into relations, and derives from the relations
+/// which actions are required and which can run.
 public final class PlanSettler {
     private PlanSettler() {}
 
@@ -60,7 +60,7 @@ public final class PlanSettler {
                     relation.disable();
     }
 
-    /// Whether a migration waits for capacity which only itself would free.
+    /// Whether a migration waits for capacity that is freed only after this same migration.
     private static boolean awaitsOwnCapacity(Relation relation, Action then, ActionInputs inputs) {
         return relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET)
                 && then.is(Task.MIGRATE_TO)

@@ -21,8 +21,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Makes actions wait for probes. While it is unknown whether a resource runs, actions that are ordered after its stop wait for
-/// its probe.
+/// Makes actions wait for probes. Example: it is unknown whether `db` runs. Then each action that is ordered after the stop of
+/// `db` waits for the probes of `db`.
 final class ProbeOrders {
     private final PlanDraft draft;
     private final Situation situation;
@@ -47,8 +47,8 @@ final class ProbeOrders {
                     .forEach(this::afterProbesOfItsNode);
     }
 
-    /// Orders a shutdown after the probes on its node. After a clean-up a running VM has no history, and so no stop. The node
-    /// would leave it behind, and it would be started again.
+    /// Orders a shutdown after the probes on its node. After a clean-up a running VM has no history, so no stop is planned for
+    /// it. Without this order the node would leave the cluster while the VM runs, and the VM would be started a second time.
     private void afterProbesOfItsNode(Action shutdown) {
         Node node = shutdown.node().orElseThrow();
         for (Resource resource : assignment.topLevel())
@@ -91,7 +91,7 @@ final class ProbeOrders {
         }
     }
 
-    /// A resource that would restart because the probed one starts isn't stopped before the probe has finished.
+    /// Delays the stop of each resource that would restart because the probed resource starts, until the probe has finished.
     private void delayRestarts(Action probe, Action then, Set<Action> seen) {
         if (!seen.add(then)) return;
         Resource resource = then.resource().orElse(null);

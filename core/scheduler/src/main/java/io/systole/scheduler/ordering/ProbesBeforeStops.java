@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// Delays the stop or demotion of a resource until after the probes of its dependencies, and of its dependants on the same
-/// node. After a clean-up these only seem to be stopped, and a probe that finds one running aborts the transition. Only the
-/// `continuity` policy adds these orders.
+/// Makes the stop or demotion of a resource wait for probes: those of its dependencies, and those of its dependants on the same
+/// node. After a clean-up the probed resources may only seem to be stopped. A probe that finds one of them running aborts the
+/// transition before the stop. Only the `continuity` policy adds these orders.
 final class ProbesBeforeStops {
     private ProbesBeforeStops() {}
 

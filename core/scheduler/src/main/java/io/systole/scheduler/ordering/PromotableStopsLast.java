@@ -15,18 +15,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Delays the stop of promotable instances on a drained host until after the migrations away from it.
+/// Delays the stop of promotable instances on a drained host until after the migrations away from that host.
 ///
-/// The agent deletes its promotion score when it stops, which aborts the transition. The next one begins only when the
-/// slowest running migration has ended, and until then the other migrations are neither finished nor begun.
+/// The agent of such an instance deletes its promotion score when it stops, which aborts the transition. The next transition
+/// begins only when the slowest running migration has ended. Until then the other migrations are neither finished nor begun.
 ///
 /// ```
 /// db migrate_to ─> … ─> db stop            db migrate_to ─> … ─> db stop ─> drbd demote ─> drbd stop
 /// drbd demote ─> drbd stop           =>
 /// ```
 ///
-/// A switchover is delayed as a whole, so that no outage gets longer. Nothing is delayed that a migration waits for, so
-/// these orders close no cycle.
+/// A switchover (demotion here, promotion elsewhere) is delayed as a whole, so that no outage gets longer. No action that a
+/// migration waits for is delayed, so these orders close no cycle.
 public final class PromotableStopsLast {
     private final ActionPlan plan;
     private final PlanPaths paths;
@@ -74,8 +74,8 @@ public final class PromotableStopsLast {
                         .isPresent();
     }
 
-    /// Returns the actions to delay: the stop, the stops and demotions that it waits for, and those of resources that come back
-    /// only after it. Returns none if any of that can't wait.
+    /// Returns the actions to delay: `stop`, and the stops and demotions that it waits for. If a resource is started or promoted
+    /// only after these, its own stops and demotions are delayed, too. Returns none if any affected action can't wait.
     private List<PlannedAction> delayedWith(PlannedAction stop) {
         List<PlannedAction> delayed = List.of(stop);
         while (true) {

@@ -14,8 +14,8 @@ import java.util.Set;
 public final class Recoveries {
     private Recoveries() {}
 
-    /// Returns the starts and promotions of resources that have failed, are lost or are stopped, and of those that restart with
-    /// them. Fence devices don't count, nor does an anonymous clone instance while another one is up.
+    /// Returns the starts and promotions of resources that have failed, are lost or are stopped, and of the resources that
+    /// restart with these. Fence devices don't count, nor does an anonymous clone instance while another instance is up.
     public static Set<PlannedAction> find(PlanPaths paths, Situation situation) {
         var found = paths.withSuccessors(paths.chosen(it -> bringsUp(it) && isDown(it, situation)));
         found.removeIf(it -> !bringsUp(it) || (isAnonymous(it) && !isDown(it, situation)));

@@ -21,8 +21,8 @@ import java.util.Optional;
 
 /// Propagates along the relations of a draft which actions are required and which can't run, until nothing changes.
 ///
-/// This terminates because properties change in one direction only (to required, unrunnable, not live, not pseudo). The
-/// sequence, newest action first, only decides which reason is reported: the first one stays.
+/// This terminates because properties change in one direction only (to required, unrunnable, not live, not pseudo). Actions are
+/// visited newest first. That only decides which reason is reported, because an action keeps the first reason that it gets.
 final class RequirementPropagation {
     /// Deeper updates are deferred, to avoid a stack overflow.
     private static final int MAX_DEPTH = 600;
@@ -128,8 +128,8 @@ final class RequirementPropagation {
         }
         if (then.minimumRunnable() > 0) thenChanged = remembered.differsFrom(then);
         if (!thenChanged) return;
-        // Colocation partners of a primitive are updated before its dependants, those of a
-        // collective after them.
+        // Colocation partners of a primitive are updated before its dependants, whereas a group,
+        // clone or bundle has its dependants updated first.
         boolean fails = remembered.runnable() && !then.isRunnable();
         boolean ofCollective = then.resource().orElse(null) instanceof Collective;
         if (fails && !ofCollective) blocking.spread(then, this);
@@ -161,7 +161,7 @@ final class RequirementPropagation {
     }
 
     /// Returns the action that `then` really waits for. Actions ordered after the start of a group, clone or bundle wait until
-    /// all of it runs or, with notifications, until these are confirmed.
+    /// all its children run or, if it has notifications, until the notifications are confirmed.
     private Action completionOf(Action first, Action then) {
         Resource of = first.resource().orElse(null);
         Resource other = then.resource().orElse(null);

@@ -20,15 +20,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// Restarts a dependant that is still running when its dependency boots. That happens if a transition was aborted, or a host
-/// was fenced, after the dependency went down and before the dependant was stopped.
+/// Restarts a dependant that is still running when its dependency *boots*: starts after having been down. That happens if a
+/// transition was aborted, or a host was fenced, after the dependency went down and before the dependant was stopped.
 ///
 /// ```
 /// db start        =>        app stop ─> db start ─> app start
 /// ```
 ///
-/// The stop comes first, because no later plan could see that it is still due. A dependant keeps running for as long as one of its
-/// dependencies can't start. Of a clone only the first instance counts as a boot.
+/// The dependant's stop comes first, because after the boot no later plan could see that a restart is still due. The dependant
+/// keeps running for as long as one of its dependencies can't start. For a clone, only the start of the first instance counts as
+/// a boot.
 final class RestartsAfterBoot {
     private final PlanDraft draft;
     private final Situation situation;
@@ -65,7 +66,7 @@ final class RestartsAfterBoot {
         return hasChanged;
     }
 
-    /// Orders the dependant's probes before the boots, because a probe that finds it running ends the transition.
+    /// Orders the dependant's probes before the boots, because a probe that finds the dependant running ends the transition.
     private void probeFirst(Primitive user) {
         for (Action boot : boots(user))
             if (!(boot.primitive().orElseThrow().top() instanceof Clone))

@@ -15,8 +15,9 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Staggers the restarts of resources of which an ordering constraint needs a minimum, under the `continuity` policy. If too
-/// few stay up, those that move by stop and start do so one after another, so that enough are up at any time.
+/// Staggers restarts for an ordering constraint that needs a minimum of its `first` resources, under the `continuity` policy. If
+/// too few of these resources stay up, the ones that move by stop and start do so one after another. So the minimum is up at any
+/// time.
 record RollingRestart(
         PlanDraft draft,
         Situation situation,

@@ -12,10 +12,11 @@ import java.util.List;
 
 /// Breaks ordering cycles in which an action would wait for itself, under the `continuity` policy:
 ///
-/// - A probe through a connection that isn't open yet holds up nothing that must happen before it opens.
+/// - A probe on a remote node may wait for the node's connection. Actions that must precede the connection's start don't wait for
+///   that probe.
 /// - An order with [OrderFlag#YIELDS] is dropped.
-/// - A resource that must leave before its dependency stops, and on its target needs that dependency started again,
-///   can't move live.
+/// - A resource can't migrate live if it must leave before its dependency stops, but needs that same dependency started again on
+///   its target.
 record SelfWaitingActions(
         PlanDraft draft, ActionInputs inputs, RequirementPropagation propagation) {
     void resolve() {

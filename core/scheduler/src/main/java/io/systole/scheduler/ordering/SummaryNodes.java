@@ -20,9 +20,9 @@ import java.util.Optional;
 
 /// Assigns nodes to actions without one, as Pacemaker's scheduler does when it prepares its summary.
 ///
-/// Before Pacemaker writes the graph, it looks up the actions of each resource, and a look-up "on this node" assigns
-/// the node to an action that has none. The graph and its diagram show that, so the look-ups are repeated here in the
-/// same order. Call this once, after the plan is settled and before the graph is written.
+/// Before Pacemaker writes the graph, it looks up the actions of each resource. As a side effect, a look-up for a certain node
+/// assigns that node to an action without a node. These nodes appear in the graph and its diagram, so the look-ups are repeated
+/// here in the same order. Call this once, after the plan is settled and before the graph is written.
 public final class SummaryNodes {
     private final PlanDraft draft;
     private final Situation situation;

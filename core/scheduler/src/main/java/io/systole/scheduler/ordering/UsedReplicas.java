@@ -14,14 +14,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the replica of a bundle that a running dependant relies on, for [DependencyOrders]. That is the replica on its node
-/// or, if it migrates, the one already on the target. Without a replica on its node, any will do.
+/// Finds the replica of a bundle that a running dependant relies on, for [DependencyOrders]. That is the replica on the
+/// dependant's node or, if the dependant migrates, the replica that already runs on the target. If the dependant's node has no
+/// replica, any replica will do.
 ///
-/// If that replica keeps running, neither the failure of another nor its return is a reason to restart the resource. Pacemaker
-/// restarts it, because it treats the bundle as one resource.
+/// While that replica keeps running, the dependant is not restarted when another replica fails or returns. Pacemaker restarts the
+/// dependant, because Pacemaker treats the bundle as one resource.
 record UsedReplicas(Situation situation, Assignment assignment) {
-    /// Returns the operations of the one replica that the dependant relies on, which keeps running where the dependant will be.
-    /// Returns none if there is no such replica; the dependant then depends on the whole bundle.
+    /// Returns the operations of the replica that the dependant relies on. That replica must keep running on the dependant's
+    /// future node. Returns none if there is no such replica; the dependant then depends on the whole bundle.
     List<Event> reliedOn(Event bundle, Event dependant) {
         if (!(bundle.resource() instanceof Bundle supplier)) return List.of();
         if (!(dependant.resource() instanceof Primitive user) || !keepsRunning(user))
@@ -47,7 +48,8 @@ record UsedReplicas(Situation situation, Assignment assignment) {
         return operations;
     }
 
-    /// Returns the parts of the replicas on the node that a migrating dependant leaves. They stop after it has left.
+    /// Returns the parts of the replicas on the node that a migrating dependant leaves. These parts stop after the dependant has
+    /// left.
     List<Primitive> leftBy(Event bundle, Event dependant) {
         if (!(bundle.resource() instanceof Bundle supplier)) return List.of();
         if (!(dependant.resource() instanceof Primitive user) || stays(user)) return List.of();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// One action of a plan under construction: a resource operation, a fencing, a shutdown, or a *pseudo*-action, which only marks
 /// a point in time.
 ///
-/// An action belongs to a [PlanDraft] and is mutable until the plan is settled; then it becomes a [PlannedAction]. It is
+/// An action belongs to a [PlanDraft], and is mutable until the draft is frozen; then it becomes a [PlannedAction]. An action is
 /// *optional* until something requires it, and *runnable* unless something prevents it.
 public final class Action {
     /// What a start or promotion has to wait for.
@@ -93,7 +93,7 @@ public final class Action {
         return task;
     }
 
-    /// Unfencing gives a node access to shared devices, and takes nothing from it.
+    /// Whether this is an unfencing, which gives a node access to shared devices and stops nothing.
     public boolean isUnfencing() {
         return is(Task.FENCE) && "on".equals(meta().get("stonith_action"));
     }
@@ -159,7 +159,7 @@ public final class Action {
         return pseudo;
     }
 
-    /// Whether the action is part of a live migration, or doesn't prevent one.
+    /// Whether the action is part of a live migration, or lets dependent resources migrate live.
     public boolean isMigratable() {
         return migratable;
     }
@@ -211,6 +211,7 @@ public final class Action {
         return minimumRunnable;
     }
 
+    /// Returns how many of the earlier actions with [OrderFlag#GATE_COUNT] have been found runnable so far.
     public int runnableFirsts() {
         return runnableFirsts;
     }
@@ -220,7 +221,7 @@ public final class Action {
         return Collections.unmodifiableMap(meta);
     }
 
-    /// Returns the parameters that are set on the operation itself. They are empty until its node is known.
+    /// Returns the parameters that are set on the operation itself. The map is empty until the action has a node.
     public Map<String, String> ownParameters() {
         return ownParameters == null ? Map.of() : ownParameters;
     }
@@ -359,8 +360,8 @@ public final class Action {
         else if (after.size() > MANY) afterByAction = indexed(after);
     }
 
-    /// Whether a relation with one of these flags already puts this action before the other one. The look-up is indexed,
-    /// because a storage clone may come before thousands of actions.
+    /// Whether a relation with one of the flags already puts this action before `other`. The look-up is indexed, because the
+    /// action of a storage clone may come before thousands of others.
     boolean isBefore(Action other, OrderFlags flags) {
         var known = afterByAction == null ? after : afterByAction.getOrDefault(other, List.of());
         for (Relation relation : known) {

@@ -37,7 +37,7 @@ final class ActionIndex {
             return byNode.getOrDefault(node, List.of());
         }
 
-        /// Gives this node to all actions that have none.
+        /// Assigns the node to all actions that have no node yet.
         void adopt(Node node) {
             if (withoutNode == 0) return;
             for (Action action : all) if (action.node().isEmpty()) action.assignNode(node);
@@ -96,7 +96,7 @@ final class ActionIndex {
         return slot == null ? List.of() : List.copyOf(slot.on(node));
     }
 
-    /// Assigns this node to the matching actions that have none, then returns all on the node, oldest first.
+    /// Assigns the node to the matching actions that have no node yet. Then returns all matching actions on it, oldest first.
     List<Action> adopting(Node node, TaskName task, long intervalMillis) {
         var slot = slot(task, intervalMillis);
         if (slot == null) return List.of();
@@ -125,7 +125,7 @@ final class ActionIndex {
         return Optional.empty();
     }
 
-    /// For these tasks the slot holds all actions, so there is no need to search the whole list.
+    /// Whether the task's slot holds all its actions, so that there is no need to search the whole list.
     private static boolean isCompleteInSlot(TaskName task) {
         return task.atomic().changesState();
     }

@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 /// @param notBlocking a relation that has only these flags is ignored if its first action can't run
 /// @param isUnrecoverable whether a resource has failed and is unmanaged
 public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecoverable) {
-    /// Returns the rules for a policy. In Pacemaker, an action waits forever for one that can't run if the two are serialized,
-    /// or if their order was derived for a live migration.
+    /// Returns the rules for a policy. In Pacemaker, an action waits forever for an unrunnable action if the two are serialized,
+    /// or if their order was derived for a live migration. Under `continuity` such an order is ignored.
     public static ActionInputs under(Policy policy, Predicate<Resource> isUnrecoverable) {
         var notBlocking =
                 OrderFlags.of(OrderFlag.PLAIN, OrderFlag.SHOWS_FIRST, OrderFlag.SHOWS_THEN);
@@ -86,6 +86,7 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
         return false;
     }
 
+    /// Whether `then` waits for `first` to free capacity: `first` must be on the node of `then`, or on its migration target.
     private static boolean acceptsCapacity(Relation relation, Action first, Action then) {
         boolean migrates = then.is(Task.MIGRATE_TO) && then.resource().isPresent();
         boolean holds =
@@ -99,7 +100,7 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
         return holds;
     }
 
-    /// A clone need not wait for the stop of a resource that has failed and is unmanaged.
+    /// Whether `then` belongs to a clone, and `first` stops a failed, unmanaged resource. The clone doesn't wait for that stop.
     private boolean isImpossibleStop(Action first, Action then) {
         return first.resource().isPresent()
                 && then.resource().orElse(null) instanceof Clone

@@ -4,8 +4,8 @@ import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Resource;
 import java.util.Optional;
 
-/// A request to order two actions, such as "start web after db has started". It is stored in the [PlanDraft] and, when the plan
-/// is settled, becomes a [Relation] for each pair of matching actions that exist then.
+/// A request to order two actions, such as "start web after db has started". The [PlanDraft] stores the request. After all
+/// actions have been added, it becomes a [Relation] for each pair of matching actions.
 public record ActionOrder(End first, End then, OrderFlags flags) {
     public ActionOrder with(OrderFlag flag) {
         return new ActionOrder(first, then, flags.with(flag));

@@ -104,7 +104,7 @@ public final class ActionPlan {
         return byResource.get(resource.index());
     }
 
-    /// Returns the action's orders after earlier actions, sorted by the ids of those actions.
+    /// Returns the orders in which this action is the later one, sorted by the id of the earlier action.
     public List<PlannedInput> inputs(PlannedAction action) {
         return inputs.get(action.id() - 1);
     }
@@ -148,12 +148,12 @@ public final class ActionPlan {
         return reloading;
     }
 
-    /// Returns the instances that may not run, even if they were placed, because an instance that they need is missing.
+    /// Returns the clone instances that may not run although they may have a node, because an instance that they need is missing.
     public Set<Primitive> withheld() {
         return withheld;
     }
 
-    /// Returns the oldest non-recurring action for this task, on the given node if there is one.
+    /// Returns the oldest non-recurring action for this task, on `node` or, if `node` is empty, anywhere.
     public Optional<PlannedAction> oldest(Resource resource, TaskName task, Optional<Node> node) {
         for (PlannedAction action : of(resource))
             if (action.intervalMillis() == 0

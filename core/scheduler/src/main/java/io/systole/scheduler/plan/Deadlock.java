@@ -5,7 +5,8 @@ import java.util.List;
 
 /// A set of resources whose planned moves can't be carried out. `DeadlockResolver` uses it to correct the next plan.
 public sealed interface Deadlock {
-    /// A cycle: each member waits for the next, and the last for the first. If one changes its plan, the others can move.
+    /// A cycle: each member waits for the next, and the last for the first. If the plan for one member is changed, the others can
+    /// move.
     record Loop(List<Primitive> members) implements Deadlock {
         public Loop {
             members = List.copyOf(members);
@@ -19,7 +20,7 @@ public sealed interface Deadlock {
         }
     }
 
-    /// A resource would arrive on a node before the residents have left, although it needs their capacity or must not run
+    /// `arriving` would come to a node before the `residents` have left it. But `arriving` needs their capacity, or must not run
     /// beside them.
     record Conflict(Primitive arriving, List<Primitive> residents) implements Deadlock {
         public Conflict {

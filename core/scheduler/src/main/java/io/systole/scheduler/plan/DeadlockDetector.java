@@ -16,7 +16,10 @@ import java.util.Set;
 /// not happen.
 public final class DeadlockDetector {
     private final ActionPlan plan;
+
+    /// The number of inputs that each action still waits for.
     private final Map<PlannedAction, Integer> waiting = new HashMap<>();
+
     private final Map<PlannedAction, List<PlannedAction>> followers = new HashMap<>();
 
     private DeadlockDetector(ActionPlan plan, Set<PlannedAction> impossible) {
@@ -44,7 +47,8 @@ public final class DeadlockDetector {
         return detector;
     }
 
-    /// Returns the actions that can never begin. If part of a live migration can't happen, all of it is included.
+    /// Returns the actions that can never begin. If part of a live migration can't happen, all actions of that migration are
+    /// included.
     public static Set<PlannedAction> stuckActions(ActionPlan plan) {
         Set<PlannedAction> stuckActions = Set.of();
         while (true) {

@@ -12,10 +12,10 @@ public enum OrderFlag {
     PULLS_THEN,
     /// Like [#PULLS_THEN], but only on the node of `first`.
     PULLS_THEN_ON_NODE,
-    /// If `then` is required and is not part of a live migration, `first` can't be part of one either.
+    /// If `then` is required and is not part of a live migration, `first` can't be part of a live migration either.
     PULLS_FIRST,
-    /// The resource of `first` leaves, live or not, before that of `then` stops. No effect while both migrate live. If `first`
-    /// is blocked, the resource of `then` can't stop, but can migrate live.
+    /// The resource of `first` leaves its node, live or not, before the resource of `then` stops. No effect while both migrate
+    /// live. If `first` is blocked, the resource of `then` can't stop, but can migrate live.
     LEAVES_FIRST,
     /// The order is dropped if `first` would have to wait for `then`.
     YIELDS,
@@ -49,6 +49,7 @@ public enum OrderFlag {
     REQUIRED_SAME_NODE,
     /// The order applies only while `first` is not part of a live migration.
     FIRST_NOT_MIGRATING,
-    /// The scheduler has added the order itself, so it is kept even between an action on a guest node and that node's VM.
+    /// Marks an order that the scheduler has added itself. Without this flag, an order between an action on a guest node and an
+    /// action of that node's VM is dropped.
     CLUSTER_MADE
 }

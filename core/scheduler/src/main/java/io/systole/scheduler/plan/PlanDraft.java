@@ -140,8 +140,8 @@ public final class PlanDraft {
         return action;
     }
 
-    /// Adds a required operation, even if one with the same key exists. It can't be looked up, so no order by task applies to
-    /// it.
+    /// Adds a required operation, even if one with the same key exists. The operation can't be looked up, so an order that names
+    /// only a resource and a task doesn't apply to it.
     public Action addUnindexed(Resource resource, TaskName task, Interval interval, Node node) {
         Action action = unlisted(resource, task, interval, node, Necessity.REQUIRED);
         action.setOwnParameters(details.parametersOf(action, node));
@@ -198,8 +198,8 @@ public final class PlanDraft {
         return action;
     }
 
-    /// Cancels a recurring operation. The cancellation keeps the operation's key, so it replaces the action that was
-    /// made from the history.
+    /// Cancels a recurring operation. The cancellation keeps the operation's key, so it replaces the action that stands for the
+    /// running operation.
     public Action cancel(Primitive resource, TaskName task, Interval interval, Node node) {
         Action action = obtain(resource, task, interval, Optional.of(node), Necessity.REQUIRED);
         if (action.cancelledTask().isEmpty()) action.turnIntoCancellation(task);
@@ -277,7 +277,8 @@ public final class PlanDraft {
         return actionIndex(resource).newest(task, node);
     }
 
-    /// Returns the non-recurring actions for this task on this node, oldest first. Actions without a node get this one first.
+    /// Returns the non-recurring actions for this task on this node, oldest first. Before that, the node is assigned to the
+    /// matching actions that have no node.
     public List<Action> assignAndFindOn(Resource resource, TaskName task, Node node) {
         return actionIndex(resource).adopting(node, task, 0);
     }
@@ -322,7 +323,7 @@ public final class PlanDraft {
     }
 
     /// Adjusts the actions of a resource that gets no node after all: its stops become required, and its starts and monitors
-    /// can't run. Monitors which check that it is stopped may continue.
+    /// can't run. Monitors that expect the resource to be stopped may continue.
     public void withdraw(Resource resource) {
         for (Action action : actionsOf(resource)) {
             if (action.is(Task.STOP)) action.require();
@@ -332,7 +333,7 @@ public final class PlanDraft {
         }
     }
 
-    /// Records that the instance may not run, even if it was placed, because an instance that it needs is missing.
+    /// Records that the clone instance may not run although it may have a node, because an instance that it needs is missing.
     public void withhold(Primitive instance) {
         withheld.add(instance);
     }
@@ -361,7 +362,7 @@ public final class PlanDraft {
         return true;
     }
 
-    /// Adds the relation even beside a similar one, which may be dropped later.
+    /// Adds a relation even if the two actions have a similar one already, because the existing relation may be dropped later.
     public void addRelation(Action first, Action then, OrderFlags flags) {
         first.addAfter(new Relation(then, flags));
         then.addBefore(new Relation(first, flags));

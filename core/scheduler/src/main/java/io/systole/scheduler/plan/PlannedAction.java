@@ -72,7 +72,7 @@ public final class PlannedAction {
         return is(Task.FENCE) && !isUnfencing() && !pseudo;
     }
 
-    /// Unfencing gives a node access to shared devices, and takes nothing from it.
+    /// Whether this is an unfencing, which gives a node access to shared devices and stops nothing.
     public boolean isUnfencing() {
         return is(Task.FENCE) && "on".equals(meta.get("stonith_action"));
     }

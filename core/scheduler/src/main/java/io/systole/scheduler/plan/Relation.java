@@ -1,7 +1,7 @@
 package io.systole.scheduler.plan;
 
-/// An edge between two [Action]s of a draft, seen from one of them: `other` comes before or after that action. Unlike an
-/// [ActionOrder], which may name only a resource and a task, it links existing actions.
+/// An edge between two [Action]s of a draft, seen from one of them: `other` comes before or after that action. An [ActionOrder]
+/// may name only a resource and a task, whereas a relation links existing actions.
 public final class Relation {
     private final Action other;
     private OrderFlags flags;

@@ -49,7 +49,7 @@ public final class FencingRequests {
         return fencing(node, operation);
     }
 
-    /// Adds an optional fencing. The first reason for a node counts.
+    /// Adds an optional fencing. If a node's fencing is requested several times, the first reason is kept.
     public void request(FencingWanted demand) {
         Action fence = fencing(demand.node());
         fence.suggestReason(new ActionReason.Remark(demand.reason().words()));
@@ -78,15 +78,16 @@ public final class FencingRequests {
         return fence;
     }
 
-    /// Adds the unfencing digests to the action. The node stores them, so that a later change is noticed.
+    /// Adds the digests of the fence devices' parameters to the action. The node stores the digests, so that a later change of
+    /// the parameters is noticed.
     private static void addDigests(Action fence, UnfencingDigests.Summary summary) {
         fence.setMeta("digests-all", summary.all());
         fence.setMeta("digests-secure", summary.secure());
         if (fence.isUnfencing() && summary.isOutdated()) fence.require();
     }
 
-    /// Unfences the node before this probe or start, unless it is known to be unfenced. Under `continuity`, the
-    /// optional start of a resource that already runs there requires no unfencing.
+    /// Orders the unfencing of the node before this probe or start, and requires the unfencing unless the node is known to be
+    /// unfenced. Under `continuity`, the optional start of a resource that already runs on the node requires no unfencing.
     public void unfenceBefore(Action action, Necessity need) {
         if (!unfences || action.node().isEmpty()) return;
         Primitive resource = action.primitive().orElseThrow();
@@ -101,14 +102,15 @@ public final class FencingRequests {
                         ActionReason.Effect.UNFENCING, action.resource(), action.task()));
     }
 
-    /// In Pacemaker, the node of a running resource is unfenced, too, and the resource is restarted for that.
+    /// Whether an action of this necessity requires unfencing. In Pacemaker even the optional start of a running resource does,
+    /// so that the resource is restarted.
     private boolean asksForUnfencing(Necessity need) {
         return !situation.inventory().policy().has(Behavior.UNFENCE_WITHOUT_RESTART)
                 || need == Necessity.REQUIRED;
     }
 
-    /// Unfencing needs a fencing device, and for a remote or guest node the connection to it. A node that is unclean or
-    /// shutting down is not unfenced.
+    /// Unfencing needs a fence device. A remote or guest node also needs its connection resource to be placed. A node that is
+    /// unclean or shutting down is not unfenced.
     private boolean canUnfence(Node node) {
         boolean isUnconnected =
                 node.connection().filter(it -> assignment.node(it).isEmpty()).isPresent();
@@ -129,8 +131,8 @@ public final class FencingRequests {
                 unfences && stop.primitive().orElseThrow().options().requires().needsUnfencing();
         if (!concerned) return;
         Action unfence = fencing(stop.node().orElseThrow(), ON);
-        // A node is unfenced again when it is empty; a live migration empties it as well as a
-        // stop.
+        // A node must be empty before it is unfenced again. Its resources may leave by live
+        // migration as well as by a stop.
         if (situation.inventory().policy().has(Behavior.UNFENCE_WITHOUT_RESTART))
             draft.relate(stop, unfence, OrderFlag.PLAIN, OrderFlag.LEAVES_FIRST);
         else draft.relate(stop, unfence, OrderFlag.PULLS_FIRST);
@@ -154,7 +156,8 @@ public final class FencingRequests {
         }
     }
 
-    /// Repeats unfencing after the device has changed: on this node or, if that is impossible, wherever the device may run.
+    /// Repeats the unfencing of the node after the fence device has changed. If the node can't be unfenced, unfences all nodes on
+    /// which the device may run instead.
     public void unfenceAgain(Primitive device, Node node, String reason) {
         if (!unfences) return;
         var nodes = canBeUnfenced(node) ? List.of(node) : assignment.allowedNodes(device);

@@ -58,7 +58,7 @@ public final class Planning {
         return assignment;
     }
 
-    /// Requests fencing of nodes that turn out to be lost. From here on they count as unclean.
+    /// Requests fencing of nodes that turn out to be lost. From here on these nodes count as unclean.
     public void markLost(List<FencingWanted> demands) {
         demands.forEach(fencingRequests::request);
         assignment = assignment.withLostNodes(demands);

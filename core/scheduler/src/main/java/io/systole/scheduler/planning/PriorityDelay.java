@@ -5,13 +5,13 @@ import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 
-/// Implements `priority-fencing-delay`: delays the fencing of the more important node, so that in a split cluster its side
-/// fences the other one first.
+/// Implements `priority-fencing-delay`: delays the fencing of the more important node, so that in a split cluster that node can
+/// fence its peer first.
 final class PriorityDelay {
     private PriorityDelay() {}
 
-    /// Sets `priority-fencing-delay`: the configured seconds if the lost node has the highest priority and the nodes
-    /// online are no majority, else 0. Does nothing without the option.
+    /// Sets `priority-fencing-delay` on the fencing action. The value is the configured seconds if the lost node has the highest
+    /// priority and the online nodes are no majority, and otherwise 0. Does nothing if the option is not set.
     static void apply(Action fence, Node node, Situation situation) {
         long delay = situation.inventory().options().priorityFencingDelay().roundedSeconds();
         if (delay <= 0) return;

@@ -94,8 +94,8 @@ public final class Probes {
         }
     }
 
-    /// Whether the cluster would let a stray guest keep running. One that it would stop as soon as a probe found it is left to
-    /// the operator.
+    /// Whether the cluster would let a stray guest keep running after a probe has found it. If not, the guest is not probed, and
+    /// is left to the operator.
     private boolean mayRunOn(Primitive vm, Node host) {
         var scores = assignment.scores(vm);
         List<Node> places = vm.isMigratable() ? scores.nodes() : List.of(host);
@@ -104,8 +104,8 @@ public final class Probes {
                 && places.stream().anyMatch(it -> scores.has(it) && !scores.of(it).isNegative());
     }
 
-    /// Extends the probe's timeout. The probe waits on its node for a migration that may be running, and the DC counts that
-    /// time.
+    /// Adds the timeout of a migration to the probe's timeout. The node queues the probe behind a migration that may still be
+    /// running, and the DC counts the time in the queue.
     private void queueBehindMigration(Action probe, Primitive vm, Node node) {
         Duration migration =
                 TransferTimeout.of(
@@ -116,7 +116,7 @@ public final class Probes {
         probe.setMeta(
                 "timeout",
                 Long.toString(migration.plus(timeout(vm, Task.MONITOR, node)).toMillis()));
-        // As a pending operation it would replace the only entry that shows the VM.
+        // Recorded as pending, the probe would replace the only history entry that shows the VM.
         probe.setMeta("record-pending", "false");
     }
 
@@ -126,19 +126,20 @@ public final class Probes {
                 .timeout();
     }
 
-    /// Probes the node after the hosts that lost their history. If the VM still runs on one of those, a copy elsewhere is
-    /// incomplete, although its agent reports it as running.
+    /// Probes `node` after the probes of the hosts that lost their history. If the VM still runs on one of those hosts, a domain
+    /// on `node` is only the incomplete target of a migration, although the agent reports it as running.
     private void probeAfter(List<Node> hostsWithoutHistory, Primitive resource, Node node) {
         Action probe = probe(resource, node);
         probe.setMeta(MigrationMeta.REPEATED_PROBE, "1");
-        // The stop of a recovery would replace the sign of the lost history.
+        // Probe before a recovery stops the VM: the stop's entry would replace the evidence that a
+        // history was lost.
         draft.order(side(probe), side(resource, Task.STOP), OrderFlag.PLAIN);
         for (Node host : hostsWithoutHistory)
             for (Action first : draft.actionsOn(resource, Task.MONITOR, host))
                 draft.order(side(first), side(probe), OrderFlag.PLAIN);
     }
 
-    /// @return whether anything is probed there
+    /// Plans the missing probes of the resource on the node, and returns whether there are any.
     private boolean probeIfUnknown(Resource resource, Node node) {
         return switch (resource) {
             case Primitive primitive -> probePrimitive(primitive, node);
@@ -197,8 +198,8 @@ public final class Probes {
         return leaves;
     }
 
-    /// Resources in a VM keep running while it migrates. If they were started elsewhere without a probe, they might run
-    /// twice.
+    /// Whether a guest node is probed even if its VM is about to move. The resources inside keep running during a migration, so
+    /// they might run twice if they were started elsewhere without a probe.
     private boolean isProbedWhileMoving() {
         return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES);
     }

@@ -21,9 +21,12 @@ import java.util.Optional;
 /// A host can lose its history while a VM migrates away from it. Then the VM seems to run nowhere, and the target still reports
 /// that it was stopped there long ago.
 ///
-/// Before such a VM is started or recovered, it is probed on every node whose last result for it is older than the history of a
-/// host that has only ever monitored it, or on all nodes if a host has no history. If its migrations can outlive their agent,
-/// any history counts. A node where a [HiddenOperation] may be starting it is probed, too.
+/// Before such a VM is started or recovered, it is probed on each possible target. Example: node1 has only monitor results for
+/// the VM, so its earlier history may be lost. Then each node whose last result for the VM is older than those of node1 is
+/// probed. If a host has no history of the VM at all, all nodes are probed.
+///
+/// If the VM's migrations can continue after their agent was killed, every host is treated like node1. A node on which a
+/// [HiddenOperation] may be starting the VM is probed, too.
 final class UnseenArrivals {
     private final Situation situation;
     private final Assignment assignment;
@@ -76,8 +79,8 @@ final class UnseenArrivals {
                 && !resource.isConnection();
     }
 
-    /// Returns the hosts that may have lost their history of a VM for which no start or arrival is recorded. They are probed
-    /// even where probes are disabled.
+    /// Returns the hosts without a history of the VM, unless a start or arrival is recorded where the VM is active. These hosts
+    /// may have lost their history, so they are probed even if probes are disabled.
     List<Node> withoutHistory(Primitive resource) {
         if (!isVm(resource) || resource.targetRole() == Role.STOPPED || resource.isRemoved())
             return List.of();
@@ -102,8 +105,8 @@ final class UnseenArrivals {
         return assignment.of(node).online() && assignment.of(node).isClean();
     }
 
-    /// Returns the time of the latest result from a host that the VM may have left unnoticed. Probes that were repeated for
-    /// this reason don't count, or the hosts would be probed in turn forever.
+    /// Returns the time of the latest result from a host that the VM may have left unnoticed. The probes that this class has
+    /// caused don't count, or the hosts would be probed in turn forever.
     private long latestResultTime(Primitive resource, List<OperationHistory> known) {
         var active = situation.of(resource).active();
         boolean outlivesAgent =

@@ -14,8 +14,8 @@ import java.util.Optional;
 
 /// Plans the repetition of a failed monitor ([UnconfirmedFailure]), and clears the failure after a false alarm.
 ///
-/// The monitors are added to the settled plan and wait for nothing else in it, so no other resource can keep a failure from
-/// being confirmed. The resource's other actions on that host come after them.
+/// The monitors are added when the rest of the plan is final, and wait for none of its actions. So no other resource can delay
+/// the confirmation of a failure. The resource's other actions on that host wait for the monitors.
 public final class MonitorRetries {
 
     /// Time for a guest to come back from a reboot, or for its hypervisor's daemon from a restart.
@@ -52,19 +52,19 @@ public final class MonitorRetries {
             if (!isOver || !monitor.meta().containsKey("interval-origin")) {
                 monitor.setMeta(
                         "start-delay", Long.toString(failure.isOpen() ? PAUSE.toMillis() : 0));
-                // After an unexpected result it would stay recorded as pending.
+                // After an unexpected result the monitor would stay recorded as pending.
                 monitor.setMeta("record-pending", "false");
             }
             // This only keeps the controller from counting the same failure again.
             if (failure.isOpen()) monitor.setMeta("on-fail", "ignore");
-            // A new failure that is cleared by accident shows again.
+            // Clear first: if a new failure is cleared by accident, the monitor reports it again.
             clearing.ifPresent(it -> draft.relate(it, monitor, OrderFlag.PLAIN));
             for (Action action : later) draft.relate(monitor, action, OrderFlag.PLAIN);
         }
     }
 
-    /// Plans the clearing of a false alarm. That step clears all failures of the resource on the host, so if there are real
-    /// ones too, the daemon corrects the fail count instead.
+    /// Plans the clearing of a false alarm. That step would clear all failures of the resource on the host. So if there are real
+    /// failures too, nothing is planned, and the scheduler daemon corrects the fail count instead.
     private static Optional<Action> clearing(Planning planning, UnconfirmedFailure failure) {
         if (failure.stage() != UnconfirmedFailure.Stage.REFUTED
                 || planning.situation().ownFailCount(failure.resource(), failure.node()) > 0)

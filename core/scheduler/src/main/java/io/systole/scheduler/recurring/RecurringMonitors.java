@@ -66,8 +66,8 @@ public final class RecurringMonitors {
         }
     }
 
-    /// Whether changed parameters are still unconfirmed. If they are invalid, a new monitor would fail and get the resource
-    /// stopped.
+    /// Whether the resource keeps running with changed parameters that no monitor has confirmed yet (`on-change=keep`). If the
+    /// parameters are invalid, a new recurring monitor would fail and get the resource stopped.
     private boolean awaitsChangeCheck(Primitive resource) {
         var activity = situation.of(resource);
         return (drift.needsChangeMonitor(resource) || activity.change().doubt().isPresent())
@@ -157,8 +157,8 @@ public final class RecurringMonitors {
         return known.isEmpty() ? Optional.empty() : Optional.of(known.getFirst());
     }
 
-    /// Whether the last failure is all that the history has of this operation. A cancellation does not delete that entry, so it
-    /// would be repeated forever.
+    /// Whether the last failure is all that the history has of this operation. A cancellation does not delete that entry, so
+    /// every plan would cancel the operation again.
     private boolean isOnlyFailure(Primitive resource, OperationDefinition operation, Node node) {
         return situation.inventory().policy().has(Behavior.RETRY_FAILED_MONITOR)
                 && !assignment.isManaged(resource)

@@ -116,7 +116,7 @@ public final class RemoteNodeOrders {
         }
     }
 
-    /// Whether the guest node is connected, so that it is probed before its VM leaves.
+    /// Whether the guest node is connected. Under `continuity` the node is then probed before its connection stops.
     private boolean isOpen(Primitive connection) {
         return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
                 && situation.of(connection).isActive();
@@ -192,8 +192,8 @@ public final class RemoteNodeOrders {
 
     /// Resources leave a remote node before its connection ends.
     ///
-    /// In Pacemaker this prevents their live migration, and the connection waits for them all the same. But a VM that
-    /// has migrated elsewhere no longer needs the connection.
+    /// In Pacemaker this order prevents the resources' live migration. Under `continuity` they may migrate live, because a VM
+    /// that has migrated elsewhere no longer needs the connection. Either way the connection's stop waits for them.
     private void leavingBeforeConnectionEnds(Action action, Primitive connection) {
         OrderFlag flag =
                 situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)

@@ -63,7 +63,8 @@ public final class PlanVerifier {
         return List.copyOf(verifier.violations);
     }
 
-    /// Reports the steps that stop or demote a copy while `user` still needs it.
+    /// Reports the steps that stop or demote a copy while `user` still needs it. A [Copy] is one resource on one node: `user` is
+    /// the dependant, and `used` are the copies of its dependency.
     private void verifyDependencyKept(Copy user, Requirement need, List<Copy> used) {
         if (!user.isUp(need.whenPromoted()) || !mayKeepRunning(user)) return;
         for (Copy copy : used) {
@@ -82,7 +83,7 @@ public final class PlanVerifier {
         }
     }
 
-    /// Whether the copy's start or promotion has failed. It then counts as up only so that it gets stopped or demoted.
+    /// Whether the copy's start or promotion has failed. Such a copy counts as up only so that it gets stopped or demoted.
     private boolean hasNeverServed(Copy copy, Task comingUp) {
         if (!situation.of(copy.resource).failed()) return false;
         return situation.histories(copy.resource).stream()
@@ -116,42 +117,44 @@ public final class PlanVerifier {
         return !activity.managed() || activity.blocked();
     }
 
+    /// Whether the step stops or demotes a failed resource, or has to precede such a step.
     private boolean isForRecovery(Step down) {
         return recoveries.stream()
                 .anyMatch(it -> it.id() == down.id() || order.precedes(Optional.of(down), it));
     }
 
-    /// Whether the step `down` takes away a copy that the user still needs. A recovery or a shutdown can't wait forever, so it
-    /// has to wait only for users on its node that the cluster may stop.
+    /// Whether the step `down` takes away a copy that the user still needs. A recovery or a shutdown can't wait forever. So its
+    /// step has to wait for a user only if the user is on the same node, and the cluster may stop the user.
     private boolean isStillNeeded(
             Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
         Optional<Step> end = user.down(need.whenPromoted());
         if (order.precedes(end, down)) return false;
-        boolean isBeneath = copy.node == user.node && !order.precedes(user.departure(), down);
+        boolean sharesNode = copy.node == user.node && !order.precedes(user.departure(), down);
         boolean isForced =
                 isForRecovery(down)
                         || (situation.of(copy.node).shuttingDown()
-                                && (!isBeneath || isUntouchable(user)));
+                                && (!sharesNode || isUntouchable(user)));
         if ((isForced || situation.of(user.node).shuttingDown()) && isUntouchable(user))
             return false;
-        boolean isNeedless = end.isEmpty() && !isForced;
+        boolean isAvoidable = end.isEmpty() && !isForced;
         return switch (need.kind()) {
             case TO_START -> false;
             case TO_RUN ->
-                    isBeneath
+                    sharesNode
                             ? !areReady(beside(user, used), need, down)
-                            : isNeedless
+                            : isAvoidable
                                     && !usesOnlyLocalCopy(user, need, used)
                                     && !areReady(used, need, down);
-            case ENOUGH -> isNeedless && !areReady(used, need, down);
+            case ENOUGH -> isAvoidable && !areReady(used, need, down);
             case BESIDE ->
-                    isBeneath
-                            && isNeedless
+                    sharesNode
+                            && isAvoidable
                             && copy.up(need.promoted()).isEmpty()
                             && !areReady(beside(user, used), need, down);
         };
     }
 
+    /// Whether the user has a copy on its own node and, if the user migrates, another on its target that stays up.
     private boolean usesOnlyLocalCopy(Copy user, Requirement need, List<Copy> used) {
         return beside(user, used).stream().anyMatch(it -> it.isUp(need.promoted()))
                 && (user.departure().isEmpty() || arrivesBesideLastingCopy(user, need, used));
@@ -185,7 +188,8 @@ public final class PlanVerifier {
             notReady(start.get(), user, need);
     }
 
-    /// Partners that migrate to the same node stay up on the way, and may arrive in any order.
+    /// Reports a migration to a node on which the dependency is not ready. Colocated resources that migrate to the same node stay
+    /// up on the way, and may arrive in any order.
     private void verifyArrivalIsReady(Copy user, Requirement need, List<Copy> used) {
         if (user.arrival().isEmpty() || need.whenPromoted()) return;
         Step step = user.arrival().get();
@@ -261,8 +265,8 @@ public final class PlanVerifier {
         }
     }
 
-    /// Whether the copy has ended before the step. Without fencing, or with `requires=quorum`, the administrator accepts that
-    /// it may still run on a lost node.
+    /// Whether the copy has ended before the step. Without fencing, or with `requires=quorum`, the administrator accepts that the
+    /// copy may still run on a lost node.
     private boolean hasEnded(Copy copy, Step step) {
         if (order.precedes(copy.down(false), step)
                 || order.precedes(copies.fencing(copy.node), step)) return true;

@@ -13,7 +13,7 @@ public sealed interface PlanViolation {
     record TakenAway(Step step, String user, NodeName node, String constraint)
             implements PlanViolation {}
 
-    /// The step starts, promotes or migrates a resource before what it needs on `node` is ready.
+    /// The step starts, promotes or migrates a resource before its dependency `needed` is ready for it on `node`.
     record NotReady(Step step, String needed, boolean promoted, NodeName node, String constraint)
             implements PlanViolation {}
 

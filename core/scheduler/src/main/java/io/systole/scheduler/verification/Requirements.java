@@ -55,10 +55,10 @@ final class Requirements {
     private final Constraints constraints;
     private final Map<String, Set<Requirement>> byUser = new HashMap<>();
 
-    /// Pairs of the later and the earlier resource of an ordering.
+    /// The orderings with `on-move=keep`, each as a pair of its later and its earlier resource.
     private final Set<List<Resource>> keptDuringMove = new HashSet<>();
 
-    /// The resources after which each one starts, by orderings of any kind.
+    /// For each resource, the resources that start before it, by orderings of any kind.
     private final Map<String, Set<String>> startsAfter = new HashMap<>();
 
     Requirements(Inventory inventory, Constraints constraints) {
@@ -172,7 +172,7 @@ final class Requirements {
                                     whenPromoted));
     }
 
-    /// A resource can't need what is ordered to start after it.
+    /// Whether `resource` is ordered to start after `than`, directly or indirectly. If so, `than` can't need `resource`.
     private boolean startsLater(String resource, String than) {
         var seen = new HashSet<String>();
         var open = new ArrayDeque<>(List.of(resource));

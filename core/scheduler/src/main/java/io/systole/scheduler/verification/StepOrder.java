@@ -30,8 +30,8 @@ final class StepOrder {
                         .get(earlier.get().id());
     }
 
-    /// Returns the steps that must have succeeded before this one. A failure aborts the transition, and only steps of the
-    /// highest priority begin after that, even if an input has failed.
+    /// Returns the steps that must have succeeded before this one. A failure aborts the transition. After that only steps of the
+    /// highest priority begin, and these do so even if one of their inputs has failed.
     private BitSet succeededBefore(int step) {
         boolean isAbortable = isAbortable(synapses.get(step));
         var found = new BitSet();

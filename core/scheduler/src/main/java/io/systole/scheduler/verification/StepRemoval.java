@@ -17,8 +17,8 @@ import java.util.function.Function;
 
 /// Removes harmful steps from a transition graph, together with all steps that wait for them.
 ///
-/// Fencing is never removed, and stops waiting for removed steps. The recovery of a failed resource stays, too, with all steps
-/// that it waits for.
+/// A fencing step is never removed; it only loses its removed inputs. The steps that recover a failed resource stay, too,
+/// together with all steps that they wait for.
 final class StepRemoval {
     private final Situation situation;
     private final TransitionGraph graph;
@@ -56,6 +56,7 @@ final class StepRemoval {
                         step -> inputs.getOrDefault(step.id(), List.of()));
     }
 
+    /// Whether the step may be removed: it is no fencing, and no recovery needs it.
     boolean isVoluntary(Step step) {
         return !indispensable.get(step.id());
     }
@@ -79,8 +80,8 @@ final class StepRemoval {
         return more.stream().filter(this::isVoluntary).toList();
     }
 
-    /// Whether `earlier` only prepares the step, and is removed with it: no resource is stopped for a start that will not come,
-    /// and no instance is notified of a change that will not happen.
+    /// Whether `earlier` only prepares the step, and so is removed together with the step. Thus no resource is stopped for a
+    /// start that will not come, and no instance is notified of a change that will not happen.
     private static boolean prepares(Step earlier, Step step) {
         if (!changesRole(step)) return false;
         if (earlier.operation().equals(Task.NOTIFY)) return true;

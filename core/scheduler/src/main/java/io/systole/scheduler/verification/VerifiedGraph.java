@@ -6,8 +6,8 @@ import io.systole.transition.TransitionGraph;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A transition graph after plan verification, with the violations that [PlanVerifier] has found. Each one is a mistake of the
-/// planner.
+/// A transition graph after plan verification, with the violations that [PlanVerifier] has found. Each violation is a mistake of
+/// the planner.
 ///
 /// @param graph     the graph without the offending steps
 /// @param prevented violations for which steps were left out
@@ -19,8 +19,8 @@ public record VerifiedGraph(
         accepted = List.copyOf(accepted);
     }
 
-    /// Verifies the graph and removes the offending steps. This repeats after each removal, because a resource that doesn't
-    /// leave after all still needs its dependencies.
+    /// Verifies the graph and removes the offending steps. The graph is verified again after each removal: a resource whose
+    /// departure was removed still needs its dependencies.
     public static VerifiedGraph of(
             Situation situation, Constraints constraints, TransitionGraph planned) {
         var prevented = new ArrayList<PlanViolation>();

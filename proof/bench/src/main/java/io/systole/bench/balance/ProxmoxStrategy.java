@@ -3,9 +3,9 @@ package io.systole.bench.balance;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// Balances load by the formula of Proxmox VE 9.2, for comparison in [BalanceBenchmark]. A host's load is the mean of its
-/// shares of CPU and memory. If the imbalance of the hosts is above the threshold, the best single move is made, provided that
-/// it reduces the imbalance by a tenth.
+/// Balances load by the formula of Proxmox VE 9.2, for comparison in [BalanceBenchmark]. A host's load is the mean of its shares
+/// of CPU and memory. If the imbalance of the hosts is above the threshold, the best single move is made, provided that the move
+/// reduces the imbalance by a tenth.
 record ProxmoxStrategy(Workload work, double threshold) implements Strategy {
     private static final double MOST_MEMORY = 0.95 * Workload.HOST_MEMORY;
 
