@@ -16,14 +16,17 @@ import java.util.List;
 public final class DaemonReportsCache {
     private static final Duration IDLE_LIFETIME = Duration.ofSeconds(15);
 
-    /// The lifetime of the fencing history, and of the votes without a quorum device. Each query runs a program, and the results
-    /// seldom change unless a host joins or leaves.
+    /// The lifetime of the cached fencing history. It also applies to Corosync's votes if none is missing and there is no quorum
+    /// device. Each query runs a program, and the results seldom change unless a host joins or leaves.
     private static final Duration STEADY = Duration.ofMinutes(2);
 
     /// The lifetime while a host is lost or reboots. A fencing may fail, or a new boot be reported, without a change of the CIB.
     private static final Duration WHILE_WAITING = Duration.ofSeconds(2);
 
-    /// The facts of a CIB that invalidate the reports when they change, or shorten their lifetime.
+    /// The facts of a CIB that the cache depends on. When one changes, the cached reports are dropped.
+    ///
+    /// @param isWaiting  a host is lost or reboots, which shortens the lifetime of the reports
+    /// @param hasCommand a maintenance run has a command, whose lease must be queried
     private record Circumstances(
             List<List<Boolean>> membership, boolean isWaiting, boolean hasCommand) {
         static Circumstances of(Element document) {

@@ -15,17 +15,18 @@ public interface HostControl {
     /// Clears the failures of a resource, and probes it again.
     ClusterReply cleanUp(String resource);
 
-    /// Cleans a resource up on one host, or on all if the cluster can't do that.
+    /// Cleans a resource up on one host. A cluster that can't limit a clean-up to one host cleans up on all hosts.
     default ClusterReply cleanUp(String resource, NodeName host) {
         return cleanUp(resource);
     }
 
-    /// Cleans a resource up after the operator has accepted the risk. Only a remote server needs to know the difference.
+    /// Cleans a resource up after the operator has accepted the risk. Only a cluster behind the HTTP API treats this differently
+    /// from [#cleanUp].
     default ClusterReply cleanUpDespiteRisk(String resource, Optional<NodeName> host) {
         return host.map(it -> cleanUp(resource, it)).orElseGet(() -> cleanUp(resource));
     }
 
-    /// Returns the host on which this program runs, if that is part of the cluster.
+    /// Returns the host on which this program runs, if that host is part of the cluster.
     default Reported<Optional<NodeName>> thisHost() {
         return new Reported.Known<>(Optional.empty());
     }
@@ -40,7 +41,7 @@ public interface HostControl {
         return Optional.empty();
     }
 
-    /// Runs the service check of a VM on its host, which records the result in the CIB.
+    /// Runs the service check of a VM on the VM's host. The check records its result in the CIB.
     ///
     /// @return empty if the check has passed
     default Reported<Optional<FailedCheck>> runServiceCheck(String vm, NodeName host, Instant now) {
@@ -55,7 +56,7 @@ public interface HostControl {
                         new Reported.Unknown<>("only root on a host of the cluster can run it"));
     }
 
-    /// Returns whether the command of a maintenance run holds its lease.
+    /// Returns whether the command that does the work of a maintenance run is still running. It shows this by renewing a lease.
     default RunCommandState runCommand() {
         return RunCommandState.UNKNOWN;
     }

@@ -53,6 +53,7 @@ public final class AccessRights {
         return permission.attribute("kind", "").equals(kind);
     }
 
+    /// Returns whether the permission covers the whole CIB.
     private static boolean isAll(Element permission) {
         return ALL.contains(permission.attribute("xpath", "").strip())
                 || (permission.attribute("object-type", "").equals("cib")

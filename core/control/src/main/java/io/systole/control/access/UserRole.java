@@ -2,7 +2,8 @@ package io.systole.control.access;
 
 /// The level of access that a user has to the cluster.
 public enum UserRole {
-    /// Sees nothing: the cluster's access control lists (ACLs) hide a part of it from this user, and Systole shows it as a whole.
+    /// Sees nothing. The access control lists (ACLs) hide a part of the cluster from this user, and Systole can only show the
+    /// cluster as a whole.
     EXCLUDED,
     /// Sees everything, and changes nothing.
     VIEWER,

@@ -62,12 +62,12 @@ public record BalanceMove(
         return REASON + effect("to") + remark.map("; "::concat).orElse("");
     }
 
-    /// Returns the CIB with the request and its reason, to which an operator may add a remark.
+    /// Returns the CIB with the migration request for this move and its [#reason].
     public Element in(Snapshot cluster, Optional<String> remark) {
         return request().withReason(request().in(cluster), reason(remark));
     }
 
-    /// Returns whether this reason is that of a move away from the host.
+    /// Returns whether a recorded [#reason] belongs to a balancing move away from the host.
     static boolean hasLeft(String reason, NodeName host) {
         return reason.startsWith(REASON + host + " ");
     }

@@ -12,7 +12,7 @@ import java.util.Set;
 /// @param notes why nothing, or no more, can move
 public record BalancePlan(
         List<BalanceMove> moves, List<String> notes, List<HostLoad> before, List<HostLoad> after) {
-    /// With more moves, the loads would have changed before the last one begins.
+    /// The most moves in a plan. With more, the loads would have changed before the last move begins.
     public static final int MOST_MOVES = 10;
 
     /// Plans the moves. Unlike [AutoBalance], it also relieves hosts that are not full.

@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds one [BalancePlan]: simulates the moves that [ClusterLoad] ranks best, and keeps those that do no harm.
 final class BalancePlanner {
-    /// Limits the simulations per move times the number of resources, because a simulation takes longer in a larger cluster.
+    /// Divided by the number of resources, this gives the most simulations per move, within fixed bounds. A simulation takes
+    /// longer in a larger cluster.
     private static final int SIMULATION_BUDGET = 10_000;
 
     /// The targets tried per VM, so that one VM that can't move does not use up the budget.
@@ -100,6 +101,7 @@ final class BalancePlanner {
         return missed;
     }
 
+    /// Returns why the cluster can't be balanced at all right now.
     private static Optional<String> hindrance(ClusterView view) {
         if (!view.isSettled() || view.snapshot().observe().isInMaintenanceMode())
             return Optional.of(
@@ -147,8 +149,8 @@ final class BalancePlanner {
                                 && !it.attribute("score", "").startsWith("-"));
     }
 
-    /// Returns the best moves, if a single simulation shows that all are possible and that nothing else moves. Each is simulated
-    /// again by itself before it is executed.
+    /// Returns the best moves, if a single simulation shows that all are possible and that nothing else moves. Each move is
+    /// simulated again by itself before it is executed.
     private Optional<List<BalanceMove>> together(int mostMoves) {
         var moves = new ArrayList<BalanceMove>();
         var targets = new LinkedHashMap<String, NodeName>();
@@ -195,7 +197,8 @@ final class BalancePlanner {
         return Optional.empty();
     }
 
-    /// Returns the moves not known to fail, the best first. In a large cluster, VMs that move alone come first: there are enough.
+    /// Returns the moves not known to fail, the best first. A large cluster has enough VMs that can move without other resources,
+    /// so there these VMs come first.
     private Stream<ClusterLoad.Move> candidates() {
         return loads
                 .candidates(
@@ -224,6 +227,7 @@ final class BalancePlanner {
         return MoveSimulation.of(cluster, targets);
     }
 
+    /// Returns an obstacle that is known without a simulation.
     private Optional<BalanceObstacle> evidentObstacle(ClusterLoad.Move move) {
         Snapshot now = view.snapshot();
         String vm = move.vm().resource();
@@ -240,7 +244,7 @@ final class BalancePlanner {
                 .anyMatch(it ->
                         it.at().orElse(it.nextTry()).plus(Duration.ofDays(1)).isAfter(now.now())))
             return Optional.of(BalanceObstacle.FAILED_BEFORE);
-        // A manual balancing may move a VM again at once, but not back.
+        // Manual balancing may move a VM again at once, but not back to the host that it has left.
         if (move.vm().isResting()
                 && (isAutomatic
                         || ResourceSettings.reason(now.document(), movable)
@@ -255,7 +259,8 @@ final class BalancePlanner {
         return Optional.empty();
     }
 
-    /// Simulates the request and the removal of its rule, and continues from there if there is no problem.
+    /// Simulates one move: the migration request, then the removal of its location rule. If the move does no harm, it is
+    /// accepted, and planning continues from the resulting cluster.
     private Optional<BalanceMove> attempt(ClusterLoad.Move move) {
         String vm = move.vm().resource();
         String movable = movable(vm);
@@ -310,7 +315,8 @@ final class BalancePlanner {
                 effect(before, move.target()));
     }
 
-    /// Returns whether no further host is at risk, and no VM has moved from a safe host to one at risk.
+    /// Returns whether the moves put no further host at risk, and take no VM from a safe host to a host at risk. A host is at
+    /// risk if the cluster would not survive its loss.
     private boolean isAsProtected(ClusterView later, List<ResourceImpact.Live> moves) {
         List<NodeName> endangered = HostsAtRisk.of(later);
         if (endangered.isEmpty()) return true;

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// The actions that a scheduler has decided on, in a form that is comparable between Pacemaker's scheduler and Systole's.
 ///
-/// @param explanation only Systole has one
+/// @param explanation the reasons for the actions; empty for a plan of Pacemaker's scheduler
 public record Plan(List<ComparedAction> actions, Optional<Explanation> explanation) {
     /// The plan of an idle cluster.
     public static final Plan NOTHING = new Plan(List.of(), Optional.empty());

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /// A resource or host that two plans treat differently, with the actions of each plan.
 ///
-/// @param whys Systole's reasons: for the second plan if that is Systole's, else for the first
+/// @param whys the reasons from the second plan if Systole has made it, otherwise from the first plan
 /// @param fencingReasons Systole's reasons for fencing, if the subject is a host
 public record PlanDifference(
         String subject,

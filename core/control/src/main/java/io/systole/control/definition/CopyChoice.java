@@ -19,7 +19,7 @@ public sealed interface CopyChoice {
     /// A person must decide between the copies on these hosts.
     record Conflict(NodeName one, NodeName other) implements CopyChoice {}
 
-    /// The named host has an older version than another.
+    /// The host that the operator has chosen has an older version than the host `by`.
     record Superseded(NodeName by) implements CopyChoice {}
 
     /// The reachable hosts have only versions older than the one that the CIB names.

@@ -66,7 +66,8 @@ public record Definition(
         return obstacles.stream().noneMatch(MigrationObstacle::isCertain);
     }
 
-    /// Returns the domain's name as the resource agents read it, even from an invalid file. Empty if they find none.
+    /// Returns the domain's name as the resource agents read it, even from an invalid file. Empty if the agents would find no
+    /// name.
     public static String domainName(String text) {
         Matcher name = NAME.matcher(text);
         return name.find() ? Objects.requireNonNullElse(name.group(1), name.group(2)) : "";
@@ -81,12 +82,14 @@ public record Definition(
         };
     }
 
-    /// Parses the XML that libvirt reports for a domain. No agent reads that, so its metadata may have further `<name>` elements.
+    /// Parses the XML that libvirt reports for a domain. No resource agent reads this XML, so unlike a definition file it may
+    /// have further `<name>` elements in its metadata.
     public static ParseResult ofGuest(String text) {
         return DomainXml.parse(text, false);
     }
 
-    /// The agents pass the name unquoted through a shell, and the hypervisors take a number for an id.
+    /// Returns whether a domain can have this name. The agents pass it unquoted through a shell, and the hypervisors would
+    /// mistake a number for a domain id.
     public static boolean isUsableName(String name) {
         return name.matches("[\\p{L}\\w][\\p{L}\\w.+@:-]*") && !name.matches("\\d+");
     }

@@ -17,14 +17,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One host's copy of a VM definition file. A hidden file beside it lists the versions that Systole has written, so root's files
-/// alone show which of two copies is newer, and whether one was edited by hand.
+/// One host's copy of a VM definition file. A hidden file beside the definition lists the versions that Systole has written. So
+/// these two files, which belong to root, are enough to tell which of two copies is newer, and whether a copy was edited by hand.
 ///
 /// @param digest   SHA-256 of the file
 /// @param versions the latest first
 public record DefinitionCopy(
         String text, String digest, Instant modified, List<DefinitionVersion> versions) {
-    /// A host's list always includes its own copy, however old. Other old versions matter only for a file restored from a backup.
+    /// How many old versions are listed. The version of a host's own copy is always listed, however old. Other old versions
+    /// matter only for a file restored from a backup.
     private static final int MOST_VERSIONS = 50;
 
     /// Returns the path of the list of versions. `host.sh` has the same rule.
@@ -60,7 +61,8 @@ public record DefinitionCopy(
         }
     }
 
-    /// Returns a copy with this text: as the latest known version if that has the same text, otherwise as the next one.
+    /// Returns a copy with this text. If the latest known version has the same text, the copy gets that version number. Otherwise
+    /// it gets the next number.
     public static DefinitionCopy next(String text, Stream<DefinitionVersion> known) {
         var versions =
                 new ArrayList<>(
@@ -92,8 +94,8 @@ public record DefinitionCopy(
                 .isPresent();
     }
 
-    /// Returns whether this copy may replace another without a person's decision: Systole has written both, and this one is not
-    /// older.
+    /// Returns whether this copy may replace another without a person's decision: Systole has written both, and this copy is not
+    /// older than the other.
     public boolean supersedes(DefinitionCopy other) {
         Optional<DefinitionVersion> theirs = other.version().or(() -> versionOf(other.digest));
         return version().isPresent()
@@ -101,12 +103,13 @@ public record DefinitionCopy(
                 && theirs.get().number() <= version().get().number();
     }
 
-    /// Returns the call that writes this copy to a host. Its text has a line with the digest that the file must still have, a
-    /// line with the versions, and then the definition.
+    /// Returns the call that writes this copy to a host. The call's text has three parts: a line with the digest that the host's
+    /// file must still have, a line with the versions, and the definition.
     ///
     /// @param former the host's present copy
     public Call write(String file, Optional<DefinitionCopy> former) {
-        // The list is written first, and the former file must stay known if the write ends there.
+        // The host writes the list of versions before the definition. If it is interrupted in
+        // between, the list must still have the version of the former file.
         String list =
                 Stream.concat(versions.stream(), former.flatMap(DefinitionCopy::version).stream())
                         .distinct()

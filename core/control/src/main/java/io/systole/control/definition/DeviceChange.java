@@ -5,8 +5,8 @@ import io.systole.cib.status.OutdatedDisk;
 /// One difference in devices, memory or CPUs between a VM's definition and its running guest, or between two definitions.
 ///
 /// @param key     names the device in one word, such as `disk:vda`
-/// @param defined in words; empty if only the guest has the device
-/// @param used    in words; empty if only the definition has it
+/// @param defined describes the device in the definition; empty if only the guest has the device
+/// @param used    describes the device in the guest; empty if only the definition has the device
 public record DeviceChange(Kind kind, String key, String defined, String used) {
     public enum Kind {
         /// The guest writes to another image, as after a snapshot, a commit or a pivot.

@@ -12,13 +12,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Compares a libvirt definition with a running guest, or with another definition, in what can be changed while a guest runs. The
-/// XML of a guest has many defaults and run-time details, which are no differences.
+/// Compares a libvirt definition with a running guest, or with another definition. It compares only what can be changed while a
+/// guest runs: devices, memory and CPUs. The many defaults and run-time details in a guest's XML don't count as differences.
 public final class DomainComparison {
     private static final List<String> DEVICES =
             List.of("disk", "interface", "hostdev", "filesystem", "memory");
 
-    /// libvirt rounds the memory up.
+    /// Memory sizes that differ by less than this many bytes count as equal, because libvirt rounds the memory up.
     private static final long ALIGNMENT = 4 << 20;
 
     /// A difference with the elements that it concerns.
@@ -83,7 +83,8 @@ public final class DomainComparison {
                         used));
     }
 
-    /// A defined device that has no identity, such as an interface without a MAC address, matches any that is left.
+    /// Compares the devices of one kind. A defined device without an identity, such as an interface without a MAC address,
+    /// matches any device of the guest that is still unmatched.
     private void devices(String name, Element defined, Element used) {
         var left = new ArrayList<>(DomainXml.below(used, "devices", name).toList());
         var all =
@@ -148,7 +149,8 @@ public final class DomainComparison {
         return (drive.image().isEmpty() ? "no medium" : drive.image()) + " in " + drive.target();
     }
 
-    /// A guest has all its memory until its balloon driver has started, if it has one.
+    /// Compares the memory. A guest that has its maximum is no difference: it has the maximum until its balloon driver has
+    /// started, and forever if it has no such driver.
     private void memory(Element defined, Element used) {
         long most = size(used, "memory", 0);
         long definedMost = size(defined, "memory", 0);

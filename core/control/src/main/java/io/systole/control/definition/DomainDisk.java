@@ -71,7 +71,8 @@ record DomainDisk(Element element) {
         return backingStores().stream().map(DomainDisk::image).toList();
     }
 
-    /// Returns descriptions of the image, in increasing detail. Two disks are described by the first in which they differ.
+    /// Returns three descriptions of the image, in increasing detail. A message about two disks uses the first description that
+    /// tells them apart.
     List<String> labels() {
         return List.of(
                 image(),

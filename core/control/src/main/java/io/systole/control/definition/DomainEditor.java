@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Changes a libvirt definition. Only the elements concerned are rewritten, so an edit that waits for the next start is kept.
+/// Changes a libvirt definition. Only the elements concerned are rewritten. So an operator's edit of other elements, which takes
+/// effect at the VM's next start, is kept.
 public final class DomainEditor {
     /// The children of a `<disk>` that belong to its image.
     private static final List<String> IMAGE =
@@ -110,8 +111,8 @@ public final class DomainEditor {
                                     : used.get());
     }
 
-    /// A backing chain is written only where the definition lists one. Otherwise libvirt reads it from the images, which stays
-    /// true after a commit.
+    /// Returns the defined disk with the image that the guest uses. The backing chain is written only if the definition lists one
+    /// already. Otherwise libvirt reads the chain from the images, so it stays correct after a block commit.
     private static Element withImage(Element disk, Element used) {
         boolean listsChain = !new DomainDisk(disk).backingImages().isEmpty();
         Element driver = disk.child("driver").orElse(Element.of("driver", "name", "qemu"));

@@ -38,7 +38,8 @@ public record DomainFact(NodeName host, Fact fact, String domain, String file) {
                 .toList();
     }
 
-    /// A fact about a file comes with its content instead of a name.
+    /// Returns the domain name of a line. A line about a file has no name, so the name is read from the file's content in that
+    /// line.
     private static String domain(String[] words) {
         return words[2].isEmpty()
                 ? words[1]

@@ -6,8 +6,8 @@ import java.util.List;
 /// Root access to the definition files and hypervisors of the hosts, by a fixed set of [Verb]s. Implementations are thread-safe.
 public interface DomainHosts {
     enum Verb {
-        /// Prints lines of `FACT DOMAIN FILE CONTENT`, separated by tabs; see [DomainFact]. The text lists further definitions,
-        /// one a line.
+        /// Prints lines of `FACT DOMAIN FILE CONTENT`, separated by tabs; see [DomainFact]. The call's text lists further
+        /// definition files to read, one a line.
         LIST,
         /// Prints the XML with which libvirt would start the domain.
         DUMP,
@@ -21,22 +21,23 @@ public interface DomainHosts {
         /// Prints the [PathLocation] of a path, or of `POOL/VOLUME`.
         LOCATE,
 
-        /// Checks the text against libvirt's schema, if libvirt is installed.
+        /// Checks the call's text against libvirt's schema, if libvirt is installed.
         VALIDATE,
-        /// Replaces a definition atomically, unless it has changed since it was read. It keeps the former content as
+        /// Replaces a definition file atomically, unless the file has changed since it was read. The former content is kept as
         /// `FILE.previous`. See [DefinitionCopy#write].
         WRITE,
 
-        /// Saves the state files of the domain that the text defines, if this host runs it or has newer ones; see [StateCopy].
+        /// Saves the TPM state and UEFI variables of the domain that the call's text defines; see [StateCopy]. The host does so
+        /// if it runs the domain, or if its files are newer than the saved ones.
         SAVE_STATE,
 
         /// Makes libvirt reload its hooks.
         ACTIVATE_HOOK,
 
-        /// Replaces libvirt's own definition of the domain by the text, if it has one.
+        /// If libvirt has its own definition of the domain, replaces that definition by the call's text.
         REDEFINE,
 
-        /// Removes libvirt's own definition of the domain, if it has one. The guest keeps running, and keeps its state files.
+        /// If libvirt has its own definition of the domain, removes it. The guest keeps running, and keeps its state files.
         UNDEFINE,
 
         DISABLE_AUTOSTART,

@@ -23,7 +23,7 @@ public record HostUse(Role role, String source) {
         BRIDGE
     }
 
-    /// Returns whether it is a file or device without which the guest can't start.
+    /// Returns whether this is a file or device without which the guest can't start.
     public boolean isRequiredFile() {
         return isData() || role == Role.READ_ONLY;
     }

@@ -4,7 +4,7 @@ import java.util.List;
 
 /// What a path resolves to on one host: whether it exists, its kind of storage, and its real names.
 ///
-/// @param type  `block`, `network`, or the type of the file system. A missing file has that of its directory
+/// @param type  `block`, `network`, or the type of the file system. A missing file has the type of its directory
 /// @param names the path without links; for a device also its names below `/dev`
 public record PathLocation(boolean exists, String type, List<String> names) {
     private static final String SHARED =

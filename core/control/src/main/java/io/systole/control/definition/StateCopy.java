@@ -4,8 +4,8 @@ import io.systole.cib.document.Element;
 import java.util.List;
 import java.util.Optional;
 
-/// Where Systole keeps a copy of a guest's TPM state and UEFI variables. It is noted in the `<metadata>` of the definition, so
-/// libvirt's hook gets it with the XML of each domain that starts or stops.
+/// Where Systole keeps a copy of a guest's TPM state and UEFI variables. This location is noted in the `<metadata>` of the
+/// definition. So Systole's hook in libvirt finds it in the XML of each domain that starts or stops.
 ///
 /// The originals stay on the host. On shared storage, swtpm's lock would make each migration fail, and libvirt would then delete
 /// the state.
@@ -16,7 +16,7 @@ public record StateCopy(String directory, boolean includesNvram) {
     /// The script `libvirt-hook` looks for this text.
     public static final String NAMESPACE = "urn:systole:state";
 
-    /// libvirt runs it before a domain starts, and after it has stopped.
+    /// The path of the hook script. libvirt runs it before a domain starts, and after a domain has stopped.
     public static final String HOOK = "/etc/libvirt/hooks/qemu.d/systole";
 
     static Optional<Element> find(Element domain) {

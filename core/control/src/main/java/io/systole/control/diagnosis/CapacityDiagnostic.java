@@ -66,7 +66,8 @@ final class CapacityDiagnostic {
                             next));
     }
 
-    /// Returns the utilization attributes of the resources. With a placement strategy, a host that lacks one can't run them.
+    /// Returns the names of the resources' utilization attributes. With a placement strategy, a host that lacks such an attribute
+    /// can't run the resources that have it.
     private static List<String> needs(DiagnosisContext cluster) {
         var names =
                 CibValues.entries(cluster.document(), "resources")

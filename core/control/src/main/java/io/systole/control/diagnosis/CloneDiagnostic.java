@@ -26,7 +26,8 @@ final class CloneDiagnostic {
 
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         var diagnostic = new CloneDiagnostic(cluster);
-        // Under Pacemaker's rules the audit finds the restarts that follow.
+        // Under the policy `pacemaker` the audit's simulations already report the restarts that a
+        // missing `interleave` causes.
         if (cluster.snapshot().policy() == Policy.CONTINUITY || cluster.audit().isEmpty())
             diagnostic.withoutInterleave().map(diagnostic::interleave).forEach(found);
         CibValues.entries(cluster.document(), "constraints")

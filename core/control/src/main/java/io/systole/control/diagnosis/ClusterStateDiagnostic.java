@@ -70,8 +70,8 @@ public final class ClusterStateDiagnostic {
                 .toList();
     }
 
-    /// Finds resources that should run but stay down, unless the state of the whole cluster explains that. `doctor` gets them
-    /// from `status`.
+    /// Finds resources that should run but stay down, unless a cluster-wide cause, such as a lost quorum, explains that. `doctor`
+    /// does not call this method, because it gets these resources from `status`.
     private Optional<Finding> down() {
         Observation state = cluster.observe();
         if (state.isInMaintenanceMode()
@@ -135,7 +135,7 @@ public final class ClusterStateDiagnostic {
                 NextStep.NONE);
     }
 
-    /// An unfinished exchange of the scheduler also sets maintenance mode, but needs another fix.
+    /// Reports maintenance mode. An unfinished exchange of the scheduler daemon also sets that mode, but needs another fix.
     private Stream<Finding> maintenanceMode() {
         Optional<UnfinishedExchange> exchange = UnfinishedExchange.in(cluster.document());
         if (exchange.isPresent()) return Stream.of(exchange.get().finding(cluster.document()));

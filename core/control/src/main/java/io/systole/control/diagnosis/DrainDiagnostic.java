@@ -22,7 +22,7 @@ final class DrainDiagnostic {
                             NextStep.Known.AUDIT.with()));
             return;
         }
-        // Where one host is drained, the others often can't be.
+        // While one host is drained, a drain of a second host would often be impossible.
         if (cluster.status().protection().level() == Level.IN_MAINTENANCE) return;
         Audit audit = cluster.audit().get();
         var findings =

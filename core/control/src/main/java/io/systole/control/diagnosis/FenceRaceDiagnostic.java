@@ -18,13 +18,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Finds two-host clusters without a fencing delay. When their network fails, both keep the quorum and may switch each other off.
+/// Finds two-host clusters without a fencing delay. When the network between the hosts fails, both keep the quorum and may switch
+/// each other off.
 final class FenceRaceDiagnostic {
     private static final String BASE = "pcmk_delay_base";
     private static final String RANDOM = "pcmk_delay_max";
     private static final Duration DELAY = Duration.ofSeconds(15);
 
-    /// Fence agents that switch nothing off, or that have a single winner.
+    /// Fence agents that need no delay: they switch nothing off, or only one host can win a race.
     private static final List<String> HARMLESS =
             List.of("fence_scsi", "fence_mpath", "fence_kdump", "fence_watchdog");
 
@@ -90,7 +91,7 @@ final class FenceRaceDiagnostic {
         return delay.toSeconds() + "s";
     }
 
-    /// The maximum includes the base.
+    /// Returns whether a part of the delay is random. `pcmk_delay_max` includes `pcmk_delay_base`, so it must be greater.
     private boolean hasRandomDelay(NodeName host) {
         return delay(host, RANDOM).compareTo(delay(host, BASE)) > 0;
     }

@@ -55,7 +55,8 @@ final class HostLossDiagnostic {
                 protection.level() == Level.AT_RISK || protection.level() == Level.UNPROTECTED;
         boolean isLastHost =
                 protection.level() == Level.IN_MAINTENANCE && protection.mayLose().isEmpty();
-        // The audit reports the same risk for all hosts.
+        // If the audit has found the risk, its findings cover all hosts, and this general finding
+        // is left out.
         if ((isAtRisk || isLastHost)
                 && homeless.isEmpty()
                 && unpromoted.isEmpty()

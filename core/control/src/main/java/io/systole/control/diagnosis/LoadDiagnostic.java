@@ -45,7 +45,8 @@ final class LoadDiagnostic {
         return hosts;
     }
 
-    /// Returns the hosts without a load report. If no host has one, this is a saved or simulated cluster, and none is returned.
+    /// Returns the hosts without a load report. If no host has a report, the cluster is saved or simulated, and the list is
+    /// empty.
     private static List<NodeName> withoutReport(DiagnosisContext cluster) {
         var reports = cluster.snapshot().hostReports(LoadReport.TYPE);
         if (reports.stream().allMatch(it -> it.latest().isEmpty())) return List.of();

@@ -34,7 +34,8 @@ final class PrecheckDiagnostic {
                                     .formatted(problems.size() - MAX_SIMULATIONS),
                             "`systole drain HOST --plan` shows those that matter for a host."));
         if (PrecheckPolicy.vms(now.cib()).isEmpty()) return;
-        // Storage that follows its VM is no fault, and a silent host has a finding of its own.
+        // Two kinds of missed precheck are left out: storage that the cluster starts only with the
+        // VM is no fault, and a host without a report has a finding of its own.
         var silent = LoadDiagnostic.silentHosts(cluster);
         var missed =
                 now.reports().prechecks().missed().stream()
@@ -46,7 +47,8 @@ final class PrecheckDiagnostic {
                     new Finding(Finding.Severity.ADVICE, warning.sentence(), warning.advice()));
     }
 
-    /// Returns whether the VM could migrate to that host at all. A host from which it is banned needs none of its files.
+    /// Returns whether the VM could migrate to the problem's host at all. A host from which the VM is banned does not need the
+    /// VM's files.
     private static boolean mayGoThere(Snapshot now, MigrationProblem problem) {
         Element moved =
                 MigrationRule.begin(now.document(), problem.resource(), problem.host(), now.now());

@@ -25,8 +25,8 @@ public record UnfinishedExchange(NodeName host) {
         return "The exchange of the scheduler on %s is not finished.".formatted(host);
     }
 
-    /// Returns the command that finishes the exchange. Only the host itself knows which attributes to restore; an offline one
-    /// needs none.
+    /// Returns the command that finishes the exchange. It must run on the host concerned, because only that host knows which node
+    /// attributes to restore. An offline host needs no attributes, so then the command can run anywhere.
     public NextStep command(boolean isOnline) {
         return isOnline
                 ? NextStep.Known.FINISH_EXCHANGE_ON.with(host)

@@ -126,7 +126,7 @@ final class VmDiagnostic {
                         .confirm(new Goal.Spared(vm, hosts.getFirst()), change);
     }
 
-    /// No command is offered, because a changed parameter may restart the VM.
+    /// Reports risky values of `migrate_options`. No command is offered, because a changed parameter may restart the VM.
     private void migrationOptions(Consumer<Finding> found) {
         String remedy =
                 " Remove that option at the VM's next downtime: a changed parameter may restart it.";
@@ -225,8 +225,8 @@ final class VmDiagnostic {
                             command(ineffective, "migration-check", "0")));
     }
 
-    /// Reports a `migration-check` without `monitor_scripts`. The agents ignore the level of a monitor; only their scripts see
-    /// it.
+    /// Reports a `migration-check` without `monitor_scripts`. The option sets the check level of a monitor. The agents ignore
+    /// that level; only the scripts in `monitor_scripts` see it.
     private void emptyMigrationChecks(Consumer<Finding> found) {
         if (!pacemaker.recordsMigrationsSeparately()) return;
         Snapshot now = cluster.snapshot();
@@ -288,6 +288,7 @@ final class VmDiagnostic {
         return cluster.checked(it -> it.meta(resources.getFirst(), name, value));
     }
 
+    /// Returns a note that the suggested command covers only the first resource; empty if there is only one.
     static String others(List<String> resources) {
         return resources.size() == 1
                 ? ""

@@ -17,8 +17,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Finds the resources that are active on each host, from the operation histories. This decides whether a host may be powered
-/// off, so a resource in doubt counts as active.
+/// Finds the resources that are active on each host, from the operation histories. The result decides whether a host may be
+/// powered off, so a resource in doubt counts as active.
 public final class ActiveOnHost {
     private static final Comparator<HistoryEntry> OLDEST_FIRST =
             Comparator.comparingLong(HistoryEntry::callId)
@@ -89,7 +89,8 @@ public final class ActiveOnHost {
         return busyResources.contains(primitive);
     }
 
-    /// A recurring monitor does not count: if its first run fails, it stays recorded as pending.
+    /// Returns whether an operation is running. A recurring monitor does not count: if its first run fails, it stays recorded as
+    /// pending.
     public static boolean isPending(HistoryEntry entry) {
         return entry.isPending() && !entry.interval().isRecurring();
     }

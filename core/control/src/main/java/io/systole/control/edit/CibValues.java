@@ -63,7 +63,8 @@ public final class CibValues {
         return changingSection(document, "constraints", change);
     }
 
-    /// Returns a function that turns texts into ids which differ from those in the configuration, and from its earlier results.
+    /// Returns a function that turns a text into an unused id. The function never returns an id of the configuration, nor the
+    /// same id twice.
     public static UnaryOperator<String> unusedIds(Element document) {
         var taken = new HashSet<String>();
         document.child("configuration").ifPresent(all -> all.visit(it -> taken.add(it.id())));
@@ -102,7 +103,7 @@ public final class CibValues {
         return hosts;
     }
 
-    /// Returns the DC, or the last one if there is none at present.
+    /// Returns the DC. While there is no DC, returns the host that was the DC last.
     public static Optional<NodeName> dc(Element document) {
         String id = document.attribute("dc-uuid", "");
         return clusterNodes(document).entrySet().stream()
@@ -125,8 +126,8 @@ public final class CibValues {
                 .findFirst();
     }
 
-    /// Newer versions of Pacemaker write a time instead of `true` and `online`. A remote node has no controller, and in a
-    /// simulated CIB no membership either.
+    /// Returns whether the host is online. Newer versions of Pacemaker write a time instead of `true` and `online`. A remote node
+    /// has no controller state (`crmd`). In a simulated CIB it has no membership (`in_ccm`) either.
     public static boolean isOnline(Element document, NodeName host) {
         return nodeState(document, host)
                 .filter(state ->
@@ -155,7 +156,8 @@ public final class CibValues {
                                 && isSet(pair.attribute("value", "")));
     }
 
-    /// Right after the start of Pacemaker no host is online, not even this one: the CIB is still an old copy from disk.
+    /// Returns whether the CIB shows any host as online. Right after the start of Pacemaker it shows none, not even the local
+    /// host, because it is still an old copy from disk.
     public static boolean isAnyHostOnline(Element document) {
         return clusterNodes(document).keySet().stream().anyMatch(host -> isOnline(document, host));
     }

@@ -115,7 +115,7 @@ public final class ConfigurationDifference {
     }
 
     /// @param place a key that distinguishes the settings
-    /// @param path  what is shown of the place
+    /// @param path  the prefix of the settings' labels in the output
     private static void collect(
             Element element, String place, String path, Map<String, Setting> settings) {
         if (element.is("nvpair") && element.attribute("name").isPresent()) {

@@ -30,7 +30,8 @@ public record DefinitionNotes(
     private static final String PENDING_EDITS = "systole-pending-edits";
 
     /// @param device as `DeviceChange` names it
-    /// @param before the beginning of the digest that the file had. An edit is noted first, and counts once it is written
+    /// @param before the beginning of the file's digest before the edit. An edit is noted in the CIB before the file is written,
+    ///               and counts only once the file has another digest
     public record PendingEdit(String device, String before) {
         public static PendingEdit of(String device, String digest) {
             return new PendingEdit(device, digest.substring(0, 8));
@@ -74,7 +75,7 @@ public record DefinitionNotes(
                 .filter(it -> !it.isEmpty());
     }
 
-    /// Returns the CIB with these notes; the same instance if it has them already.
+    /// Returns the CIB with these notes. If the CIB has them already, `document` itself is returned.
     public Element in(Element document, String vm) {
         Element changed =
                 set(

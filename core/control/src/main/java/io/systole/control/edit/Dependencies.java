@@ -38,7 +38,8 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
             String firstAction,
             String thenAction) {
 
-        /// Returns the equivalent ordering of starts, if there is one. A symmetrical ordering of stops has one.
+        /// Returns the equivalent ordering of starts, if there is one. The symmetrical "stop web, then stop db" becomes "start
+        /// db, then start web".
         public Optional<Ordering> ofStarts() {
             if (has(Set.of("start", "promote"))) return Optional.of(this);
             return isOfStops() && symmetrical
@@ -75,7 +76,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
 
     /// Two related resources with their sets. For a pair within a set, both sets are the same.
     private record Pair(String first, String then, ResourceSet firstSet, ResourceSet thenSet) {
-        /// A set may override its constraint for the pairs within it.
+        /// Returns an attribute of the constraint. For a pair within one set, the set's own attribute takes precedence.
         Optional<String> attribute(ConstraintDefinition constraint, String name) {
             return firstSet.attribute(name)
                     .filter(_ -> firstSet.equals(thenSet))
@@ -153,7 +154,8 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
         return aliases;
     }
 
-    /// Returns the expanded sets of a constraint. One without sets counts as two sets, one for each side.
+    /// Returns the sets of a constraint, with tags and templates expanded. A constraint without sets counts as two sets, one for
+    /// each side.
     private static List<ResourceSet> sets(
             ConstraintDefinition constraint,
             String first,

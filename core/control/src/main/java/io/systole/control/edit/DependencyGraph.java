@@ -27,18 +27,18 @@ import java.util.stream.Stream;
 /// A graph of how primitives depend on each other, through constraints and their order in groups. A bundle counts as one cloned
 /// primitive.
 public final class DependencyGraph {
-    /// What a link means for the dependent resource ("it").
+    /// What a link from web to db, where web depends on db, means for web.
     public enum Effect {
         STARTS_AFTER,
         STOPS_BEFORE,
-        /// It can't start while the other is down.
+        /// web can't start while db is down.
         WAITS,
-        /// It is restarted whenever the other is recovered.
+        /// web is restarted whenever db is recovered.
         RESTARTS,
-        /// A failure of the other can interrupt it.
+        /// A failure of db can interrupt web.
         MAY_STOP,
         SHARES_HOST,
-        /// The cluster starts the other on a host before it starts this one there.
+        /// The cluster starts db on a host before it starts web on that host.
         NEEDS_LOCALLY
     }
 
@@ -49,7 +49,8 @@ public final class DependencyGraph {
     private final ResourceTree resources;
     private final Map<String, List<Link>> links = new HashMap<>();
 
-    /// The constraints that any one of several resources satisfies, or any host of a site.
+    /// The ids of the constraints that are satisfied by any one of several resources (`require-all=false`), or by any host of a
+    /// site (`node-attribute`).
     private final Set<String> loose = new HashSet<>();
 
     public DependencyGraph(Cib cib) {
@@ -74,7 +75,8 @@ public final class DependencyGraph {
         return dependencies;
     }
 
-    /// Returns the orderings that lead to or from the resource, also through others, and its own colocations.
+    /// Returns the constraints around a resource: its own colocations, and the orderings that lead to or from it, directly or
+    /// through other resources.
     public Dependencies around(String resource) {
         var needed = new HashSet<>(parts(resource));
         needed.addAll(search(resource, Effect.STARTS_AFTER).keySet());
@@ -91,7 +93,7 @@ public final class DependencyGraph {
                         .toList());
     }
 
-    /// Returns the primitives of the resource, and all that start after them.
+    /// Returns the primitives of the resource, and all primitives that start after them.
     private Set<String> needing(String resource) {
         Map<String, List<Link>> next =
                 links.values().stream()
@@ -111,7 +113,7 @@ public final class DependencyGraph {
         return resources.isCloned(resource);
     }
 
-    /// Returns whether they are the same resource, or one is a part of the other.
+    /// Returns whether two ids name the same resource, or one resource is a part of the other.
     public boolean overlap(String one, String other) {
         return !Collections.disjoint(parts(one), parts(other));
     }
@@ -141,8 +143,9 @@ public final class DependencyGraph {
                 });
     }
 
-    /// Returns the primitives that the cluster starts on a host before a resource: the earlier members of its group, what it is
-    /// colocated with, the clones that it is ordered after, and what those need in turn.
+    /// Returns the primitives that the cluster starts on a host before a resource. These are the earlier members of the
+    /// resource's group, the resources that it is colocated with, and the clones that it is ordered after. Their own local needs
+    /// are included.
     public List<String> localNeeds(String resource) {
         return search(resource, Effect.NEEDS_LOCALLY).keySet().stream()
                 .filter(it -> !isBundle(it))

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Begins and ends the drain of a host, as changes of the CIB. Its state is in node attributes: `standby`, and `systole-drain`
-/// with the resources that ran there.
+/// Begins and ends the drain of a host, as changes of the CIB. The state of a drain is in two node attributes: `standby`, and
+/// `systole-drain`, which lists the resources that ran on the host.
 public final class Drain {
     /// Has a value such as `2026-01-05T08:00:00Z ran=web,db`.
     private static final String ATTRIBUTE = "systole-drain";
@@ -73,12 +73,12 @@ public final class Drain {
         return CibValues.attribute(document, host, REASON);
     }
 
-    /// Ends the standby. The resources that ran there stay on the hosts where they are now.
+    /// Ends the standby. The resources that were drained from the host stay where they are now.
     public static Element endWithoutReturn(Element document, NodeName host) {
         return withoutNote(CibValues.withAttribute(document, host, "standby", "off"), host);
     }
 
-    /// Ends the standby, and moves the resources back that ran there.
+    /// Ends the standby, and moves the drained resources back to the host.
     public static Element end(Element document, NodeName host, Instant now) {
         Element changed = CibValues.withAttribute(document, host, "standby", "off");
         var active = ActiveOnHost.in(document);

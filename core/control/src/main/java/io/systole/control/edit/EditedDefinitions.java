@@ -10,8 +10,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/// Tracks the VMs whose definition has been edited since their start. A migration erases the record of a start, so each gets a
-/// meta-attribute as a note, which `PendingChanges` removes when it sees a later start.
+/// Tracks the VMs whose definition has been edited since their start. The time of the start can't be looked up later, because a
+/// migration erases its record. So each edited VM gets a meta-attribute as a note. `PendingChanges` removes the note when it sees
+/// a later start.
 public final class EditedDefinitions {
     /// A permanent meta-attribute that makes the edit show in the configuration history.
     private static final String EDITED = "definition-edited";
@@ -27,6 +28,7 @@ public final class EditedDefinitions {
                 document, vm, EDITED, now.truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
+    /// Records an edit, with the note that the VM needs a restart.
     public static Element noted(Element document, String vm, Instant now) {
         return ResourceSettings.with(
                 recorded(document, vm, now), vm, NOTE, Long.toString(now.getEpochSecond()));
@@ -67,6 +69,7 @@ public final class EditedDefinitions {
                 .map(it -> ResourceSettings.without(document, it, NOTE));
     }
 
+    /// Returns the VMs with a note that have, or have not, been started since the edit.
     private static List<String> withNote(Element document, boolean hasStarted) {
         List<Element> noted =
                 ResourceSettings.all(document)

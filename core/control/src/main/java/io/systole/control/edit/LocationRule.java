@@ -45,7 +45,7 @@ public final class LocationRule {
                 .adding(until(ids.end(), end));
     }
 
-    /// Returns a location constraint with such a rule.
+    /// Returns a location constraint whose rule gives the host this score until `end`.
     public static Element constraint(
             String id, String resource, String score, NodeName host, Instant end) {
         return Element.of("rsc_location", "id", id, "rsc", resource)
@@ -64,7 +64,7 @@ public final class LocationRule {
                 end.truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
-    /// Returns the host of a constraint that has such a rule, or no rule.
+    /// Returns the host that a location constraint names, directly or in its rule.
     static Optional<NodeName> host(Element constraint) {
         return constraint
                 .attribute("node")

@@ -83,7 +83,7 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
                 list -> TreeEdit.without(list, other -> read(other, resource).isPresent()));
     }
 
-    /// Returns the unexpired pins of a resource, that of kind [Kind#PIN] first.
+    /// Returns the unexpired pins of a resource. A pin of kind [Kind#PIN] comes first.
     public static List<PlacementPin> of(Element document, String resource, Instant now) {
         return TemporaryRule.constraints(document).stream()
                 .flatMap(constraint -> read(constraint, resource).stream())
@@ -114,7 +114,7 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
                 .toList();
     }
 
-    /// Returns the first pin without an expiry of each resource that has one.
+    /// Returns the pins that never expire, by resource. Of several such pins of one resource, only the first is returned.
     public static SequencedMap<String, PlacementPin> withoutExpiry(Element document) {
         var lasting = new LinkedHashMap<String, PlacementPin>();
         for (Element constraint : TemporaryRule.constraints(document)) {

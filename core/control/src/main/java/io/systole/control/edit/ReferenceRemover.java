@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// Removes a primitive from the constraints, groups, sets and tags that refer to it, so that the CIB stays valid.
 public final class ReferenceRemover {
-    /// Maps the name of an element to that of the child without which it must be removed, too.
+    /// Maps the name of a container element to the name of its members. A container is removed with its last member.
     private static final Map<String, String> MEMBERS =
             Map.of(
                     "group", "primitive",
@@ -35,8 +35,8 @@ public final class ReferenceRemover {
                                         element.is("primitive") && element.id().equals(primitive)));
     }
 
-    /// Returns a CIB in which nothing depends on the primitive: it has left its group, sets and tags. It keeps its own needs,
-    /// such as its storage.
+    /// Returns a CIB in which nothing depends on the primitive: the primitive has left its group, sets and tags. The primitive
+    /// still depends on what it needs, such as its storage.
     public static Element detached(Element document, String primitive) {
         Predicate<Element> isTie =
                 it ->
@@ -67,7 +67,7 @@ public final class ReferenceRemover {
         return element.is("resource_ref") || element.is("obj_ref");
     }
 
-    /// Removes the matching elements and, repeatedly, those that refer to a removed one.
+    /// Removes the matching elements. Then it removes the elements that refer to a removed element, until there are none left.
     private static Element without(Element configuration, Predicate<Element> which) {
         var gone = new HashMap<String, Element>();
         Predicate<Element> isVoid = which.or(it -> names(it).anyMatch(gone::containsKey));
@@ -101,7 +101,7 @@ public final class ReferenceRemover {
         return left.equals(parent.children()) ? parent : parent.withChildren(left);
     }
 
-    /// A removed block, rule or pair that others use by `id-ref` moves to the first of them.
+    /// Keeps a removed block, rule or pair that is still used by `id-ref`: it takes the place of the first such reference.
     private static Element withSharedParts(Element element, Map<String, Element> gone) {
         Element shared = gone.get(element.attribute("id-ref", ""));
         if (shared != null) {

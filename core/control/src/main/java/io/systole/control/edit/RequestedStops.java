@@ -19,7 +19,8 @@ public final class RequestedStops {
         this.cib = cib;
     }
 
-    /// Returns the stopped resource that must be started first, by the name that `systole start` takes.
+    /// Returns the stopped resource that must be started before `resource` can run. The result is a name that `systole start`
+    /// accepts.
     public Optional<String> awaitedBy(String resource) {
         if (graph == null) graph = new DependencyGraph(cib);
         return graph.needs(resource)

@@ -10,14 +10,15 @@ import java.util.stream.Stream;
 
 /// Removes a resource without stopping it.
 ///
-/// Both schedulers stop a removed resource for as long as a host has its history, even one that was unmanaged, and they probe a
-/// configured one whose history is erased. So `stop-orphan-resources` is switched off in the change that removes it, and restored
-/// when its histories are erased. Each state in between is safe for any length of time.
+/// Neither simple order works. If the resource is removed first, Pacemaker's scheduler and Systole's stop it while a host has its
+/// history, even if it was unmanaged. If its history is erased first, they probe the resource again. So the change that removes
+/// the resource also switches `stop-orphan-resources` off. The option is restored when the histories are erased. Each state in
+/// between is safe for any length of time.
 public final class ResourceRelease {
-    /// The cluster option that lists the resources.
+    /// The cluster option that lists the resources that are being removed.
     private static final String NOTE = "systole-removing";
 
-    /// The administrator's value of the option, if there was one.
+    /// The cluster option that saves the administrator's value of `stop-orphan-resources`, if there was one.
     private static final String FORMER = "systole-removing-restore";
 
     private ResourceRelease() {}
@@ -67,7 +68,7 @@ public final class ResourceRelease {
                 .toList();
     }
 
-    /// Restores the option. Call this only when no host has a history of any of the resources.
+    /// Restores `stop-orphan-resources`. Call this only when no host has a history of any of the removed [#resources].
     public static Element end(Element document) {
         String option = option(document);
         Element restored =
@@ -77,8 +78,8 @@ public final class ResourceRelease {
         return withoutOption(withoutOption(restored, NOTE), FORMER);
     }
 
-    /// Returns the name of the option to use. From Pacemaker 3.0.2 on the older name is deprecated, and the newer takes
-    /// precedence. One that is set already stays in use.
+    /// Returns `stop-orphan-resources` or its newer name, `stop-removed-resources`. From Pacemaker 3.0.2 on the older name is
+    /// deprecated, and the newer takes precedence. A name that the CIB sets already stays in use.
     public static String option(Element document) {
         String newer = "stop-removed-resources";
         String older = "stop-orphan-resources";

@@ -114,7 +114,8 @@ public final class ResourceSettings {
         return resource.children().stream().filter(ResourceSettings::appliesAlways);
     }
 
-    /// A block with a rule may apply only at times, and a reference belongs to another resource.
+    /// Returns whether this is a block of meta-attributes that always applies and is the resource's own. A block with a rule may
+    /// apply only at times, and a block with `id-ref` belongs to another resource.
     private static boolean appliesAlways(Element block) {
         return block.is("meta_attributes")
                 && block.child("rule").isEmpty()

@@ -16,7 +16,8 @@ public final class TargetRole {
         return ResourceSettings.with(document, resource, NAME, STOPPED);
     }
 
-    /// Removes the setting. If a group, a template or the defaults would still keep the resource stopped, it gets one of its own.
+    /// Removes the resource's `target-role`. If a group, a template or the defaults would still keep the resource stopped, sets
+    /// `target-role=Started` instead.
     public static Element started(Element document, String resource) {
         Element changed = ResourceSettings.without(document, resource, NAME);
         return isStopped(changed, resource)

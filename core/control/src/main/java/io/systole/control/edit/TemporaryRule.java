@@ -9,9 +9,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// A location rule that moves a resource to a host once, and expires by itself. It has the ids and the form of
-/// a rule by `crm_resource --move --lifetime`, so all tools recognize it.
-/// Its score distinguishes it from a rule that an administrator made with that tool: that is a [PlacementPin], and stays.
+/// A location rule that moves a resource to a host once, and expires by itself. It has the ids and the form that `crm_resource
+/// --move --lifetime` writes, so all tools recognize it. Only the score shows that Systole made the rule. A rule that an
+/// administrator made with `crm_resource` is a [PlacementPin], and is left in place.
 public final class TemporaryRule {
     private static final Duration LIFETIME = Duration.ofMinutes(30);
     private static final String PREFIX = RequestedLocation.PREFER;

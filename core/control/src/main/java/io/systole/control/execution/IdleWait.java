@@ -29,8 +29,9 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
     /// moment.
     private static final Duration CONFIRMATION = Duration.ofSeconds(3);
 
-    /// @param deadline when to give up, unless the idle state is being confirmed
-    /// @param isIdle queries the DC. For many seconds after the loss of a host, only the missing answer shows that loss
+    /// @param deadline when to give up. A cluster that looks idle by then still gets the time to confirm it
+    /// @param isIdle asks the DC whether it is idle. For many seconds after a host is lost, a missing answer is the only sign of
+    ///               the loss
     /// @param listener   receives a message about each activity that lasts
     public static IdleWait await(
             OperatedCluster cluster,
@@ -98,8 +99,8 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
         return states.stream().flatMap(it -> retry(view.snapshot(), it).stream()).findFirst();
     }
 
-    /// Only the DC writes the status. So the CIB shows a lost DC as online until there is a new one, and the votes must be
-    /// checked too.
+    /// Returns whether the hosts are electing a DC, or joining it. Only the DC writes the status, so the CIB shows a lost DC as
+    /// online until there is a new DC. Therefore Corosync's votes are checked, too.
     private static boolean isElecting(Snapshot cluster) {
         Element document = cluster.document();
         List<NodeName> online =
@@ -115,8 +116,8 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
                                                 .isPresent());
     }
 
-    /// A failed migration is repeated after its backoff only if its cause still applies. After `migration-attempts` the VM
-    /// counts as held.
+    /// Describes the next attempt at a failed migration, if there will be one. A migration is repeated after its backoff only if
+    /// the scheduler still wants the move. After `migration-attempts` failures the VM counts as held, and nothing is awaited.
     private static Optional<String> retry(Snapshot cluster, PrimitiveState vm) {
         return vm.failedMigrations().stream()
                 .map(PrimitiveState.FailedMigration::nextTry)

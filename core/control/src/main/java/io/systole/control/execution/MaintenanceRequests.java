@@ -28,7 +28,8 @@ public final class MaintenanceRequests {
 
     private final Optional<String> reason;
 
-    /// @param reason the operator's reason for the request, recorded for each host until its turn is over
+    /// @param reason the operator's reason for the request. It is recorded for each host until that host's turn in the run is
+    ///               over
     public MaintenanceRequests(OperatedCluster cluster, Optional<String> reason) {
         this.cluster = cluster;
         this.reason = reason;
@@ -52,16 +53,18 @@ public final class MaintenanceRequests {
                         change(it -> because(note.apply(MaintenanceRun.begin(it, hosts)), hosts)));
     }
 
-    /// Returns why no run can begin, if so.
+    /// Returns why no run can begin; empty if one can.
     public Optional<String> objection() {
         return MaintenanceRun.current(cluster.document())
                 .map(_ -> "Another maintenance run is under way.");
     }
 
+    /// Records the accepted plan and the options of the run in the CIB.
     private Element noted(Element run, RunPlan accepted, RunOptions options) {
         return options.in(accepted.acceptedIn(run), cluster.cluster().reports().prechecks());
     }
 
+    /// Records the operator's reason for each of the hosts.
     private Element because(Element document, List<NodeName> hosts) {
         Element changed = document;
         if (reason.isPresent())
@@ -100,7 +103,7 @@ public final class MaintenanceRequests {
         return new ChangePlan(now, changed, schedule, schedule.impact());
     }
 
-    /// Resumes the run. This is refused if it waits for consent.
+    /// Resumes the run. This is refused if the run waits for the operator's consent to an interruption.
     public Optional<String> resume() {
         return MaintenanceText.unaccepted(cluster.document())
                 .or(() -> changeRun(MaintenanceRun::resumed));

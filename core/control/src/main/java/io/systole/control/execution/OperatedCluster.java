@@ -27,7 +27,8 @@ public final class OperatedCluster {
     /// Something that has happened, as a sentence.
     public record Event(Instant at, String sentence, Optional<ClusterEvent> source) {}
 
-    /// How long a view is reused after the time for the next decision. In a large cluster a decision may take seconds.
+    /// The age up to which a view is reused even if the scheduler's next decision is due. In a large cluster a decision may take
+    /// seconds.
     private static final Duration LONGEST_VIEW = Duration.ofSeconds(10);
 
     private final Cluster cluster;
@@ -162,7 +163,8 @@ public final class OperatedCluster {
                 .orElseGet(() -> cluster.change(basis, changed));
     }
 
-    /// Removes the notes of a resource's failed checks. Call this after a clean-up, because a history would bring them back.
+    /// Removes the meta-attributes that note a resource's failed checks. Call this after a clean-up, because a failure that is
+    /// still in a history would be noted again.
     public ClusterReply dismissFailedChecks(String resource) {
         for (int attempt = 1; ; attempt++) {
             Element basis = document();

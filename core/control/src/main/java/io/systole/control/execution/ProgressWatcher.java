@@ -21,7 +21,7 @@ import java.util.function.Function;
 
 /// Waits until a request has reached its goal. Meanwhile it reports events, and makes the follow-up changes that are due.
 public final class ProgressWatcher {
-    /// After this long without an event, it reports what it is waiting for.
+    /// After this long without an event, the watcher reports what it is waiting for.
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
 
     private final OperatedCluster cluster;
@@ -34,7 +34,7 @@ public final class ProgressWatcher {
     private String awaited = "";
     private List<LeftoverDomain> leftovers = List.of();
 
-    /// @param news receives the events from now on, as far as they are in [#scope]
+    /// @param listener receives the events from now on, as far as they are in [#scope]
     public ProgressWatcher(OperatedCluster cluster, Consumer<Event> listener) {
         this.cluster = cluster;
         this.listener = listener;
@@ -94,7 +94,8 @@ public final class ProgressWatcher {
                 deadline);
     }
 
-    /// Returns a sentence for each VM whose check has failed meanwhile, unless it has passed since without a restart.
+    /// Returns a sentence for each VM whose service check has failed during the wait. A VM is left out if it has recovered
+    /// without a restart.
     ///
     /// @param withEarlier whether to include the VMs of the request that were unhealthy before
     public List<String> failedChecks(boolean withEarlier) {

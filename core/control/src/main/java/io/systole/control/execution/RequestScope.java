@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Filters the events that a command reports, by resource: those that it names or affects, and those that come to or leave its
-/// hosts. An empty scope lets all events pass.
+/// Filters the events that a command reports. An event passes if the command names or affects its resource, or if the resource
+/// comes to or leaves a host that the command names. An empty scope lets all events pass.
 public final class RequestScope {
     private record Change(String resource, ResourceChange.Verb verb, Optional<NodeName> to) {}
 
@@ -69,7 +69,7 @@ public final class RequestScope {
                 .toList();
     }
 
-    /// Returns whether to report the event. Events must be passed in their order. Those of hosts concern every command.
+    /// Returns whether to report the event. Events must be passed in their order. An event of a host is always reported.
     boolean follow(ClusterEvent event) {
         if (!(event instanceof ClusterEvent.OfResource it)) return true;
         if (resources.isEmpty() && hosts.isEmpty()) return true;

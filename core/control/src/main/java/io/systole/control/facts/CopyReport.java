@@ -20,7 +20,8 @@ public record CopyReport(
         UNNUMBERED,
         MISSING,
         OLDER,
-        /// The CIB lacks this version: its writer has ended early, or an earlier configuration was restored.
+        /// The copy is newer than the version in the CIB. The program that wrote the copy has ended before it could update the
+        /// CIB, or an earlier configuration was restored.
         NEWER,
         EDITED;
 
@@ -34,7 +35,8 @@ public record CopyReport(
         }
     }
 
-    /// Returns whether another host may have a better copy. That host may also recognize an edited copy as an old version.
+    /// Returns whether to look for a better copy on the other hosts. This includes a copy that seems edited, because another host
+    /// may recognize it as an old version.
     public boolean needsFetch() {
         return state != State.CURRENT && state != State.NEWER && !isShared;
     }
@@ -47,7 +49,7 @@ public record CopyReport(
             case CURRENT, UNNUMBERED -> notes.withHost(host, false);
             case OLDER -> notes.withHost(host, true);
             case NEWER -> notes.withVersion(version.orElseThrow(), isShared ? List.of() : others);
-            // Storage that follows the VM will bring the file.
+            // The file will appear when the cluster starts the VM's storage on this host.
             case MISSING -> isShared ? notes.withHost(host, false) : notes;
             case EDITED -> notes;
         };

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Derives from the prechecks which VMs one host can't run, and the names of their domains. A defect counts when two prechecks in
-/// a row have found it, and ends with the first that doesn't.
+/// Derives two things from the prechecks: which VMs one host can't run, and the domain name of each VM. A defect, such as a
+/// missing disk, counts when two prechecks in a row have found it. It ends as soon as one precheck doesn't find it.
 public final class DefectFinder {
 
     /// @param home       where the VM runs, if that is certain
@@ -151,7 +151,7 @@ public final class DefectFinder {
         return Optional.empty();
     }
 
-    /// Returns the domain that the agent looks for without a definition. Only the Xen agent can do that.
+    /// Returns the domain that the agent looks for on a host that lacks the definition. Only the Xen agent looks for one then.
     private static Optional<String> withoutDefinition(Guest guest) {
         return guest.isXen()
                 ? nameParameter(guest).or(() -> Optional.of(guest.resource()))

@@ -3,8 +3,8 @@ package io.systole.control.facts;
 import io.systole.control.definition.DeviceChange;
 import java.util.List;
 
-/// The differences between a running guest and its host's copy of the definition. The root helper finds them, and [GuestTracker]
-/// judges them.
+/// The differences between a running guest and its host's copy of the definition. The root helper finds the differences, and
+/// [GuestTracker] judges them.
 ///
 /// @param digest   the digest of that copy
 /// @param isByHand whether somebody other than Systole has written the copy

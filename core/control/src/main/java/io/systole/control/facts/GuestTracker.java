@@ -30,7 +30,7 @@ public final class GuestTracker {
     }
 
     /// @param awaitsRestart  the definition was edited since the guest's start
-    /// @param areCopiesEqual no host reports another copy of the definition
+    /// @param areCopiesEqual no host reports a copy of the definition that differs from the others
     public Verdict judge(
             GuestReport report,
             DefinitionNotes notes,
@@ -97,8 +97,8 @@ public final class GuestTracker {
                 .orElseGet(areCopiesEqual::getAsBoolean);
     }
 
-    /// Returns the differences that have appeared together with a new file. A guest that has changed in the same second would be
-    /// mistaken for an edit, except after a snapshot.
+    /// Returns the differences that have appeared together with a manually changed file, and so count as edits. If the guest
+    /// itself has changed in the same second, that change is mistaken for an edit, unless it is a snapshot.
     private List<PendingEdit> editsByHand(GuestReport report) {
         GuestReport before = earlier.get(report.vm());
         if (before == null || before.digest().equals(report.digest()) || !report.isByHand())

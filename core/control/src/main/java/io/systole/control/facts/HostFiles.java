@@ -5,7 +5,7 @@ public interface HostFiles {
     enum Bridge {
         READY,
         MISSING,
-        /// Includes a bridge whose only ports are those of guests.
+        /// The bridge is down, or has no ports other than those of guests.
         DOWN,
         UNKNOWN
     }

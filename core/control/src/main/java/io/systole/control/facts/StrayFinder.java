@@ -23,23 +23,24 @@ import java.util.Set;
 /// Finds stray guests by comparing the domains of one host with the CIB. A running guest is reported if two scans in a row find
 /// that
 ///
-/// - its agent here can't see it,
-/// - the histories don't have it here, and no migration explains that, or
-/// - another host reports it, too.
+/// - the resource agent on this host can't see the guest,
+/// - the histories don't show the guest on this host, and no migration explains that, or
+/// - another host reports the same guest.
 public final class StrayFinder {
-    /// How often a report is renewed: well within [HostFact.Running#LIFETIME]. Each renewal ends the running transition.
+    /// How often a report is renewed: well within [HostFact.Running#LIFETIME]. Each renewal changes the CIB, which aborts the
+    /// running transition.
     private static final Duration RENEWAL = Duration.ofMinutes(1);
 
     /// The grace period for the result of an operation, which may be on its way to the CIB.
     private static final Duration FOR_A_RESULT = Duration.ofSeconds(2);
 
-    /// The grace period for a VM without a history here, as after a clean-up. A probe is about to find it.
+    /// The grace period for a VM without a history on this host, as after a clean-up. A probe is about to find the guest.
     private static final Duration FOR_A_PROBE = Duration.ofSeconds(20);
 
     /// The state of an existing domain.
     public enum State {
         RUNNING,
-        /// Includes the incomplete copy of a migration.
+        /// Includes the incomplete domain on the target of a migration.
         PAUSED
     }
 
@@ -114,7 +115,7 @@ public final class StrayFinder {
                                 name.domain()));
     }
 
-    /// The clock may have been set back.
+    /// Ignores the direction, because the clock may have been set back.
     private static boolean hasPassed(Duration time, Instant since, Instant now) {
         return Duration.between(since, now).abs().compareTo(time) >= 0;
     }
@@ -154,8 +155,8 @@ public final class StrayFinder {
         }
 
         boolean isConfirmed(String vm, GuestName name) {
-            // The agent may report a hidden guest as stopped at any moment, so the last scan counts
-            // even if all was well then.
+            // The agent can't see a hidden guest, and may report it as stopped at any moment. So it
+            // is enough that the previous scan saw the domain, even if it was not suspect then.
             if (name.isHidden()) return formerDomains.contains(name.domain());
             Instant first = firstSeen.get(vm);
             if (first == null) return false;

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// [ClusterEventFinder] and [HistoryBuilder] build on it.
 final class ClusterChanges {
     /// @param operations those that have begun or ended, the oldest first, except stops that only clean up after a migration
-    /// @param removedCopies the stops of what a probe had found on the target of a failed migration
+    /// @param removedCopies the stops of incomplete domains, which a probe had found on the target of a failed migration
     record News(
             List<HostEvent> hosts,
             List<PastOperation> operations,
@@ -57,7 +57,8 @@ final class ClusterChanges {
         return new News(hosts, found, refuted, removed, checks.in(document, found));
     }
 
-    /// Returns what the host of a stop held before it. If an arrival and a stop are new in the same CIB, no CIB shows that state.
+    /// For a stop, returns whether its host had the resource or only a leftover. The earlier operations are searched first: if a
+    /// migration's arrival and the stop are new in the same CIB, no CIB shows the state between them.
     private Holds heldBefore(PastOperation operation, List<PastOperation> earlier, Instant at) {
         if (!operation.is(Task.STOP)) return Holds.RESOURCE;
         for (PastOperation it : earlier.reversed())

@@ -54,7 +54,7 @@ public sealed interface ClusterEvent {
 
     record Stopped(String resource, NodeName host) implements OfResource {}
 
-    /// The incomplete copy on the target of a failed migration has been stopped.
+    /// The incomplete domain on the target of a failed migration has been stopped.
     record CopyRemoved(String resource, NodeName host) implements OfResource {}
 
     record Promoted(String resource, NodeName host) implements OfResource {}
@@ -84,7 +84,7 @@ public sealed interface ClusterEvent {
         }
     }
 
-    /// A VM has ceased to be unhealthy: its check has passed, it starts again, or an operator has dismissed the failure.
+    /// A VM is no longer unhealthy: its service check has passed, the VM starts again, or an operator has dismissed the failure.
     record ReportEnded(String resource) implements OfResource {}
 
     default String message() {

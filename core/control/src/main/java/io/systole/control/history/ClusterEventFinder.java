@@ -28,7 +28,8 @@ public final class ClusterEventFinder {
     private final Instant beginning;
     private Element last;
 
-    /// The resources of failed migrations without a report, by transition key. The report follows within seconds, or never.
+    /// The resources whose migration has failed and has no [MigrationReport] yet, by transition key. The report follows within
+    /// seconds, or never.
     private final Map<String, String> unexplained = new HashMap<>();
 
     /// @param now by the cluster's clock

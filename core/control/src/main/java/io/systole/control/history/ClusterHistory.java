@@ -8,7 +8,7 @@ import java.util.List;
 /// What has happened in a cluster over a period, derived from the operations recorded in past CIBs. [ExplainedHistory] adds
 /// reasons.
 ///
-/// @param decisions those that have moved a resource, the oldest first
+/// @param decisions the decisions that have moved a resource, the oldest first
 /// @param hosts     how hosts have left and joined, the oldest first
 /// @param gaps      the periods in which this host has missed changes
 public record ClusterHistory(

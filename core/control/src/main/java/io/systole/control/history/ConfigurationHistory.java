@@ -16,7 +16,7 @@ import java.util.function.Function;
 /// The past versions of the CIB's configuration, each with its author and its differences from the one before.
 ///
 /// @param changes   the oldest first. The first one is the oldest configuration that is known
-/// @param documents returns the CIB after a change; it may have only the configuration
+/// @param documents returns the CIB after a change. That CIB may have only the configuration section
 public record ConfigurationHistory(List<Change> changes, Function<Change, Element> documents) {
     /// A changed configuration.
     ///
@@ -24,7 +24,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
     /// @param at      when this host was notified of it
     /// @param by      who changed it, if that is known: `root on xen1 (cibadmin)`
     /// @param changes what changed, a line for each setting; none for the oldest
-    /// @param edits   the same without Systole's own bookkeeping
+    /// @param edits   `changes` without Systole's own bookkeeping
     public record Change(
             String number,
             Instant at,
@@ -93,7 +93,8 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
             boolean isChange =
                     changes.isEmpty()
                             || !CibValues.hasSameConfiguration(documents.getLast(), document);
-            // A patched CIB still shows who made the previous change.
+            // A patch does not update the author, so a patched CIB names the author of the change
+            // before.
             if (!isChange || entry.update().patch().isPresent()) noteAuthor(document);
             if (isChange) add(entry.at(), document);
         }

@@ -32,7 +32,8 @@ final class DecisionDraft {
         down.ifPresent(it -> downs.put(operation.resource(), it));
     }
 
-    /// Returns whether an operation, even of a later transition, is the arrival of a live migration of this one.
+    /// Returns whether the operation is the arrival (`migrate_from`) of a live migration that this transition has begun. The
+    /// arrival may belong to a later transition.
     boolean isEndedBy(PastOperation operation) {
         var ofResource = operations.getOrDefault(operation.resource(), Map.of());
         PastOperation departure = ofResource.get(new Slot(operation.source(), Task.MIGRATE_TO));

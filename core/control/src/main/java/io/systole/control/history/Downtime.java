@@ -8,7 +8,7 @@ import java.util.Optional;
 ///
 /// @param host      where it ran before
 /// @param from      for a crash, when the cluster found out
-/// @param until     the end of its next start, or of the probe that has found it again; none while it is down
+/// @param until     the end of the resource's next start, or of the probe that has found it again; empty while it is down
 /// @param startedOn the host of that start or probe
 public record Downtime(
         String resource,

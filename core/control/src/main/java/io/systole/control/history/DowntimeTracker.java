@@ -33,10 +33,10 @@ final class DowntimeTracker {
     /// The resources for which a start has begun since they were last seen running.
     private final Set<String> startsTried = new HashSet<>();
 
-    /// Where each resource is known to run. After a failed migration that may be both ends.
+    /// The hosts on which each resource is known to run. After a failed migration these may be both its source and its target.
     private final Map<String, Set<NodeName>> places = new LinkedHashMap<>();
 
-    /// Where the agent lacks the definition. It then says "not running" of a guest that runs.
+    /// The resources and hosts for which the agent lacks the definition. The agent then says "not running" of a guest that runs.
     private final Set<Place> unseen = new HashSet<>();
 
     void begin(Element document) {
@@ -55,7 +55,7 @@ final class DowntimeTracker {
             leave(resource, event.host(), Cause.LOST, event.at());
     }
 
-    /// Processes the stop of an incomplete copy on the target of a failed migration.
+    /// Processes the stop of an incomplete domain on the target of a failed migration.
     void followRemoval(PastOperation stop) {
         leave(stop.resource(), stop.host(), Cause.CRASHED, stop.began());
     }
@@ -99,7 +99,8 @@ final class DowntimeTracker {
                                 Optional.of(it.host()).filter(_ -> it.cause() == Cause.LOST)));
     }
 
-    /// A monitor with changed parameters does not count, because it may look for another guest.
+    /// Returns whether a monitor has found the resource stopped. A monitor with changed parameters does not count, because it may
+    /// look for another guest.
     private boolean isFoundDead(PastOperation operation) {
         return operation.is(Task.MONITOR)
                 && operation.saysStopped()
@@ -107,7 +108,8 @@ final class DowntimeTracker {
                 && !(operation.entry().note() instanceof StepNumber.Note.ChangeCheck);
     }
 
-    /// A stop where the resource does not run, as after a failed probe, interrupts nothing.
+    /// Notes that the resource has left a host, and begins a downtime if it runs nowhere else. A stop on a host where the
+    /// resource does not run, as after a failed probe, interrupts nothing.
     private void leave(String resource, NodeName host, Cause cause, Instant at) {
         if (places(resource).remove(host) && places(resource).isEmpty())
             open.putIfAbsent(resource, Downtime.open(resource, cause, host, at));

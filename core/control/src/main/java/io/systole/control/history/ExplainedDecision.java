@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 
 /// A past decision of the scheduler with the reasons for each movement, as `systole history` shows it.
 ///
-/// @param number        the version of the first CIB that shows it
-/// @param at            when a host was notified of it
-/// @param policy        the policy by which it was decided
+/// @param number        the version of the first CIB that shows the decision
+/// @param at            when a host was notified of that CIB
+/// @param policy        the policy that the scheduler used
 /// @param configuration what had changed since the decision before, line by line
 public record ExplainedDecision(
         String number,
@@ -71,7 +71,8 @@ public record ExplainedDecision(
                                                 .filter(why::concerns)
                                                 .isPresent())
                         .limit(1)
-                        // After a gap the last known CIB may lead to no move at all.
+                        // If the journal has missed changes, the last known CIB may lead to no move
+                        // at all.
                         .filter(why -> why.outcome().change().isPresent())
                         .flatMap(why ->
                                 OperatorReasonText.of(decision.before()).mainCauses(why).stream());

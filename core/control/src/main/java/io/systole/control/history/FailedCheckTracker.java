@@ -10,15 +10,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Finds the service checks that have failed since the previous CIB. A failure that is both in a meta-attribute and in a history
-/// counts once.
+/// Finds the service checks that have failed since the previous CIB. A failure may be recorded twice, as a note in a
+/// meta-attribute and in an operation history, but counts once.
 final class FailedCheckTracker {
 
-    /// @param ended the VMs whose notes are gone
+    /// @param ended the VMs whose note of a failed check has been removed
     record News(List<FailedCheck> failed, List<String> ended) {}
 
     private final Map<String, Instant> latest = new HashMap<>();
     private Element configuration;
+
+    /// The failed checks that the latest CIB notes in meta-attributes.
     private List<FailedCheck> noted;
 
     FailedCheckTracker(Element first) {

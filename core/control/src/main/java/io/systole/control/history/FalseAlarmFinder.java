@@ -8,7 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds [FalseAlarm]s in a series of operations, by the monitor that the scheduler starts once all repetitions have succeeded.
+/// Finds [FalseAlarm]s in a series of operations. The scheduler repeats a failed monitor. Once all repetitions have succeeded, it
+/// starts a monitor with a special note, and that monitor marks the failure as a false alarm.
 final class FalseAlarmFinder {
 
     private record Place(String resource, NodeName host) {}

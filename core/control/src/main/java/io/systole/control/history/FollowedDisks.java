@@ -24,7 +24,7 @@ public record FollowedDisks(Instant at, String resource, String change) {
                 .collect(joining(", "));
     }
 
-    /// Returns whether this was the latest change of that disk.
+    /// Returns whether the VM's latest recorded update has made this very change of image.
     public static boolean isLatest(Element document, String vm, OutdatedDisk disk) {
         return ResourceSettings.value(document, vm, ATTRIBUTE)
                 .filter(it -> (it + ", ").contains(describe(List.of(disk)) + ", "))

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Builds a [ClusterHistory] from past CIBs, passed one by one and the oldest first. The series may be incomplete: the
-/// scheduler's saved inputs are enough. It keeps the CIBs on which a movement was decided.
+/// scheduler's saved inputs are enough. The builder keeps each CIB on which the scheduler decided to move a resource.
 public final class HistoryBuilder implements Consumer<JournalEntry> {
     private record Pending(PastOperation operation, DecisionDraft draft) {}
 
@@ -30,13 +30,13 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     private final List<FollowedDisks> followedDisks = new ArrayList<>();
     private final List<ClusterHistory.Gap> gaps = new ArrayList<>();
 
-    /// The latest live migration of each resource. Another transition may end what one has begun.
+    /// The decision that has begun the latest live migration of each resource. The migration may end in a later transition.
     private final Map<String, DecisionDraft> migrations = new HashMap<>();
 
     private final Map<NodeName, Map<String, Pending>> pending = new HashMap<>();
     private final Map<NodeName, Instant> lastSeen = new HashMap<>();
 
-    /// The migration reports by key. They may arrive after the results that they are about.
+    /// The migration reports, by key. A report may arrive after the result of its operation.
     private final Map<String, MigrationReport> reports = new HashMap<>();
 
     private final DowntimeTracker downtimes = new DowntimeTracker();
@@ -94,8 +94,8 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
         return new Timeline(downtimes.of(single), drains.all());
     }
 
-    /// Dates the loss of a host back to when it fell silent. Until the others give it up they can't change the CIB, even if they
-    /// have fenced it.
+    /// Dates the loss of a host back to when the host fell silent. The other hosts can't change the CIB until Corosync gives the
+    /// silent host up, even if they have fenced it already.
     private HostEvent backdated(HostEvent event) {
         if (event.what() != HostEvent.Kind.LOST && event.resources().isEmpty()) return event;
         Instant silent = event.at().minus(lossDelay);

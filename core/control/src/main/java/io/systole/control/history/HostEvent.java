@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// A past change of a host's membership: it has joined, left, been lost or been fenced.
 ///
-/// @param number the version of the first CIB that shows it; none if only the fencer reports it
+/// @param number the version of the first CIB that shows the event; empty if only the fencer reports the event
 /// @param resources what went down with the host, without clones
 /// @param by the host that did the fencing, if that is known
 public record HostEvent(
@@ -28,7 +28,7 @@ public record HostEvent(
         FENCING_FAILED,
         /// An operator has confirmed that the host is off.
         CONFIRMED_OFF,
-        /// It is off, and no loss or fencing is known.
+        /// The host is off, and no loss or fencing is known.
         LEFT,
         JOINED
     }
@@ -75,6 +75,7 @@ public record HostEvent(
         return List.copyOf(all);
     }
 
+    /// Returns whether this event from the CIB may be the same as the fencing that the fencer reports.
     private boolean mayBe(PastFencing fencing) {
         return fencing.worked()
                 && host.isSame(fencing.host().value())

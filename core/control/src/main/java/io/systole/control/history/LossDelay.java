@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// Stores and reads the time that Corosync takes to give up a silent host. A host was lost that much earlier than the CIB shows.
-/// Pacemaker does not record it, so the journal adds it to its copies of the CIB.
+/// Pacemaker does not record this delay, so the journal adds it to its own copies of the CIB.
 public final class LossDelay {
     private static final String ATTRIBUTE = "systole-loss-delay-ms";
 

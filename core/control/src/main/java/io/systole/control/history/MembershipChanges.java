@@ -74,7 +74,7 @@ final class MembershipChanges {
     private State state(Element document, NodeName host, @Nullable State was, Instant at) {
         if (CibValues.isOnline(document, host)) return State.ONLINE;
         if (CibValues.hasLeft(document, host) || was == State.OFF) return State.OFF;
-        // Where only the controller has ended, all resources keep running.
+        // If only Pacemaker's controller has ended on the host, all its resources keep running.
         if (CibValues.isMember(document, host) || isOfStartingPacemaker(document))
             return was == null ? State.OFF : was;
         boolean wasLeaving =
@@ -84,7 +84,8 @@ final class MembershipChanges {
         return wasLeaving ? State.OFF : State.LOST;
     }
 
-    /// Returns whether the CIB is from a Pacemaker that has just started, and knows nothing yet, not even of its own host.
+    /// Returns whether the CIB is from a Pacemaker that has just started. Such a CIB has no state of any host, not even the local
+    /// one.
     private static boolean isOfStartingPacemaker(Element document) {
         return !CibValues.isAnyHostOnline(document)
                 && document.children("status")
@@ -92,7 +93,8 @@ final class MembershipChanges {
                         .noneMatch(it -> it.is("lrm"));
     }
 
-    /// A fenced host is still called online for a moment, and so is one that has not joined yet.
+    /// Returns whether the cluster counts the host as down. The CIB still shows a host as online for a moment after its fencing,
+    /// and also before it has joined.
     private static boolean isGivenUp(Element state) {
         return state.attribute("join", "").equals("down")
                 && state.attribute("expected", "").equals("down");

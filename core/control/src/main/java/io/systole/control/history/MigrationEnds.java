@@ -16,7 +16,7 @@ import java.util.Set;
 /// reported as an outage. It queries the scheduler only about recorded migrations, so other operations cost nothing.
 final class MigrationEnds {
     enum Holds {
-        /// The resource itself. This is also the result for a host that is no end of a migration.
+        /// The resource itself. This is also the result for a host that is neither the source nor the target of a migration.
         RESOURCE,
         /// The resource has left, or has not arrived. A stop there interrupts nothing.
         LEFTOVER,
@@ -26,11 +26,16 @@ final class MigrationEnds {
 
     private record Place(String resource, NodeName host) {}
 
-    /// A `migrate_to` without an arrival, and the latest results from its ends. Elections and lost hosts erase these records, and
-    /// a single CIB then shows a paused copy like a guest that has arrived.
+    /// A `migrate_to` without an arrival yet, and the latest results from its source and target. They are kept here because an
+    /// election or a lost host erases them from the CIB. In a single CIB, a paused domain on the target then looks like a guest
+    /// that has arrived.
     private static final class Departure {
         final PastOperation operation;
+
+        /// Whether the latest result from the source says that the resource is gone.
         boolean hasLeft;
+
+        /// Whether the latest result from the target is a monitor that has found the resource.
         boolean isFound;
 
         Departure(PastOperation operation) {
@@ -41,14 +46,14 @@ final class MigrationEnds {
 
     private final Map<String, Departure> departures = new HashMap<>();
 
-    /// The ends of migrations that need a query of the scheduler.
+    /// The sources and targets of migrations for which only the scheduler can tell what they hold.
     private final Set<Place> open = new HashSet<>();
 
-    /// The scheduler's results from before pending stops, whose records overwrite the evidence.
+    /// What each host held before its pending stop. It is saved because the record of the stop overwrites the evidence.
     private final Map<Place, Holds> stopping = new HashMap<>();
 
     /// @param held for a stop, what its host held before
-    /// @return the arrival, if this is the last of the probes that prove one
+    /// @return the migration's arrival, if this operation is the last of the probes that prove the arrival
     Optional<PastOperation> follow(PastOperation operation, Holds held) {
         String resource = operation.resource();
         var here = new Place(resource, operation.host());

@@ -10,11 +10,11 @@ import java.util.Optional;
 /// What one past decision has done to a resource, such as a migration or a restart, and its result.
 ///
 /// @param resource its id in the histories
-/// @param from     where it ran, if it did
-/// @param to       where it was to run, if it was
-/// @param began    by the clock of the host that did it
-/// @param down     for a start: how long the resource did not run before its end, if that is known
-/// @param isAfterLoss whether it had gone down with the host `from`
+/// @param from     the host on which the resource ran before, if any
+/// @param to       the host on which the resource was to run, if any
+/// @param began    by the clock of the host that ran the operation
+/// @param down     for a start: how long the resource was down until the start ended, if that is known
+/// @param isAfterLoss whether the resource had gone down with the host `from`
 public record Movement(
         String resource,
         Manner manner,
@@ -65,7 +65,8 @@ public record Movement(
         /// @param reason without a subject
         /// @param took   until it failed
         record Failed(String reason, Duration took) implements Result {
-            /// Returns whether an operator has cancelled the migration. Hosts of all versions report that in these words.
+            /// Returns whether an operator has cancelled the migration. All versions of Systole report a cancellation with this
+            /// text.
             public static boolean isCancel(String reason) {
                 return reason.equals("it was cancelled");
             }
@@ -78,7 +79,7 @@ public record Movement(
     /// Adds the downtime that this start has ended. The start becomes a restart if the resource was lost with its host.
     Movement after(DowntimeTracker.Down end) {
         if (manner != Manner.STARTED && manner != Manner.RESTARTED) return this;
-        // After a gap a loss may be known only later than the start.
+        // If changes of the CIB were missed, the loss may be dated later than the start.
         Instant since = end.since().isBefore(began) ? end.since() : began;
         Optional<Duration> time =
                 result instanceof Result.Done(var took, _)

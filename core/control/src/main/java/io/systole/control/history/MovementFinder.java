@@ -59,8 +59,8 @@ final class MovementFinder {
                     result);
             arrival.ifPresent(arrivals::remove);
         }
-        // The source soon loses the record of a successful departure. If this host has missed it,
-        // the arrival decides.
+        // The source soon loses its record of a successful `migrate_to`. If this host has missed
+        // that record, the movement is derived from the arrival alone.
         for (PastOperation arrival : arrivals)
             add(
                     Manner.MIGRATED,

@@ -24,7 +24,8 @@ public final class NewOperationFinder {
     /// Times are recorded in whole seconds.
     private static final Duration ROUNDING = Duration.ofSeconds(2);
 
-    /// After a gap several operations appear at once, and a departure must come before its arrival.
+    /// The order of new operations. After missed CIBs several appear at once, and a `migrate_to` must come before its
+    /// `migrate_from`.
     private static final Comparator<PastOperation> ORDER =
             Comparator.comparing(PastOperation::began)
                     .thenComparing(it -> !it.is(Task.MIGRATE_TO))
@@ -39,7 +40,8 @@ public final class NewOperationFinder {
     /// The elements seen last, to skip them: most of a CIB stays the same from one change to the next.
     private final Map<String, Element> unchanged = new HashMap<>();
 
-    /// By each host's own clock: an operation that ended earlier is older than the first CIB, though that may not show it.
+    /// When the observation of each host began, by that host's clock. An operation that ended earlier is not new, even if the
+    /// first CIB did not show it.
     private final Map<NodeName, Instant> beginnings = new HashMap<>();
 
     /// Returns all operations of the first CIB.

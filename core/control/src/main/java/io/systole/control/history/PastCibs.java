@@ -15,7 +15,8 @@ public interface PastCibs {
     /// Passes all CIBs of a period to the reader, in order. The first one is the CIB as it was at `from`.
     void between(Instant from, Instant until, Consumer<JournalEntry> reader) throws IOException;
 
-    /// Writes all that is known of a period, for another host that has missed it. Does nothing where there are no other hosts.
+    /// Writes all that is known of a period, for another host that has missed the period. Does nothing if there are no other
+    /// hosts.
     default void copy(Instant from, Instant until, Disclosure disclosure, OutputStream to)
             throws IOException {}
 }

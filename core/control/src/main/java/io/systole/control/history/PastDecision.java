@@ -14,9 +14,9 @@ import java.util.Optional;
 
 /// A past transition that has moved at least one resource, with the CIB on which it was decided.
 ///
-/// @param number    the version of the first CIB that shows it; the same on each host that was recording
-/// @param at        when this host was notified of it
-/// @param before    the CIB on which it was decided
+/// @param number    the version of the first CIB that shows the transition; the same on each host that was recording
+/// @param at        when this host was notified of that CIB
+/// @param before    the CIB on which the transition was decided
 /// @param previous  the CIB on which the previous decision was made, or the first one that was read
 public record PastDecision(
         String number, Instant at, Element before, Element previous, List<Movement> movements) {
@@ -34,7 +34,8 @@ public record PastDecision(
                 .or(() -> isNew ? ofRequest : Optional.empty());
     }
 
-    /// Returns the cause of a movement that the CIBs themselves show. The scheduler can't, because it knows no earlier CIB.
+    /// Returns the cause of a movement, if a comparison of the CIBs shows it, such as a host that has joined. The scheduler can't
+    /// find such a cause, because it sees only one CIB.
     Optional<String> occasion(Movement movement) {
         if (movement.isAfterLoss()) return movement.from().map(host -> host + " went down");
         if (TargetRole.isStopped(before, movement.resource())) return Optional.empty();

@@ -27,7 +27,7 @@ public interface PastDecisions {
     /// Returns the history since `from`, with only the movements that match.
     ExplainedHistory since(Instant from, Predicate<Movement> filter);
 
-    /// Returns the decisions with this number. Several that a host was notified of at once have the same number.
+    /// Returns the decisions with this number. Decisions share a number if they first showed in the same CIB.
     List<ExplainedDecision> find(String number);
 
     /// Returns the history of the named resources and hosts, merged with the fencing history.
@@ -38,7 +38,7 @@ public interface PastDecisions {
                 since(from, it -> names.isEmpty() || names.stream().anyMatch(it::concerns));
         var recent = fencings.stream().filter(it -> !it.at().isBefore(from)).toList();
         var hosts = new ArrayList<HostEvent>();
-        // The fencing of a host concerns what was lost with it.
+        // The fencing of a host also concerns the resources that were lost with the host.
         var lost = new HashSet<NodeName>();
         for (HostEvent event : HostEvent.withFencings(history.hosts(), recent)) {
             if (event.what() == HostEvent.Kind.JOINED) lost.remove(event.host());
@@ -64,7 +64,8 @@ public interface PastDecisions {
                 history.decisions(), hosts, alarms, checks, disks, history.gaps());
     }
 
-    /// Returns the host events that have this number or have led to these decisions, each from the loss of a host to its return.
+    /// Returns the host events that have this number or have led to these decisions. Each comes with the other events of the same
+    /// absence, from the loss of the host to its return.
     default List<HostEvent> hostEvents(
             String number, List<ExplainedDecision> decisions, List<PastFencing> fencings) {
         var recoveries =

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// A period in which a host was drained.
 ///
-/// @param emptied when all resources had left. None if that has not happened, or if the host was lost before
-/// @param until   none while it lasts
+/// @param emptied when all resources had left; empty if they have not, or if the host was lost first
+/// @param until   empty while the drain lasts
 public record PastDrain(
         NodeName host, Instant from, Optional<Instant> emptied, Optional<Instant> until) {}

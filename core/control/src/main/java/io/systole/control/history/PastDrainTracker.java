@@ -49,7 +49,8 @@ final class PastDrainTracker {
         }
     }
 
-    /// For a moment after an election, a host has no histories.
+    /// Returns whether all resources have left. A host without histories does not count, because each host has none for a moment
+    /// after an election.
     private boolean isEmptied(Element document, NodeName host) {
         return !lost.contains(host)
                 && CibValues.hasJoined(document, host)

@@ -66,7 +66,8 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
         return entry.id().equals(PROBED);
     }
 
-    /// Returns this probe as the arrival of a migration, in the transition of the departure.
+    /// Converts this probe, which proves that a migration has arrived, into that arrival. It belongs to the departure's
+    /// transition.
     PastOperation asArrivalOf(PastOperation departure) {
         return new PastOperation(
                 resource, departure.target(), entry.asArrivalOf(departure.entry(), PROBED));
@@ -81,7 +82,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
         return new PastOperation(resource, host, entry.with(report.stream().toList()));
     }
 
-    /// Returns how long the guest was paused, if this is its arrival and its host has reported that.
+    /// Returns how long the guest was paused, if this operation is a migration's arrival and the host has reported the pause.
     Optional<Duration> pause() {
         return entry.report().orElse(null) instanceof MigrationReport.Paused(_, var pause)
                 ? Optional.of(pause)

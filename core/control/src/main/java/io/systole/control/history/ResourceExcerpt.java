@@ -9,8 +9,8 @@ import io.systole.scheduler.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.List;
 
-/// Computes the scheduler's state of one resource, on a CIB without the other resources. The result misses only a fencing that
-/// they would cause.
+/// Computes the scheduler's state of one resource, on a CIB without the other resources. The result is the same as for the whole
+/// CIB, except that it misses a fencing that another resource would cause.
 public final class ResourceExcerpt {
     private ResourceExcerpt() {}
 
@@ -49,7 +49,8 @@ public final class ResourceExcerpt {
                 || definition.children().stream().anyMatch(it -> isNeeded(it, id));
     }
 
-    /// A remote node is online only with its connection.
+    /// Returns whether this is the connection resource of a remote node. It is kept, because the node would be offline without
+    /// it.
     private static boolean isConnection(Element resource) {
         return resource.attribute("type", "").equals("remote");
     }

@@ -17,15 +17,16 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The measured load of all hosts with a current report, and the ranking of the moves that would relieve them. It takes a VM's
-/// host from the CIB, not from the reports, so it is right as soon as a VM has moved.
+/// The measured load of all hosts with a current report, and the ranking of the moves that would relieve them. The host of a VM
+/// is taken from the CIB, not from the reports, so the loads are right as soon as a VM has moved.
 public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
     /// A smaller gain in fullness is not worth a migration.
     private static final double LEAST_GAIN = 0.05;
 
-    /// What a migration costs whatever its size, in MiB.
+    /// The fixed cost of a migration, in MiB. It is added to the VM's memory when moves are ranked.
     private static final double FIXED_COST = 2 * 1024;
 
+    /// How long a VM counts as recently moved after a migration.
     private static final int REST_MINUTES = 120;
 
     public record Host(Amount capacity, Amount used) {
@@ -117,7 +118,8 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
                 kept, vms.stream().filter(it -> kept.containsKey(it.host())).toList());
     }
 
-    /// Returns the worthwhile moves: those from the fullest host first, and among them the most gain for the least memory.
+    /// Returns the worthwhile moves. Moves from the fullest host come first. Among the moves from one host, the best has the most
+    /// gain for the least memory to copy.
     public List<Move> candidates(LoadLimits limits, Predicate<Vm> mayMove) {
         record Rated(Move move, double source, double worth) {}
         var found = new ArrayList<Rated>();
@@ -161,7 +163,8 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
         return new ClusterLoad(changed, all);
     }
 
-    /// Returns whether the moves together are worth making: they relieve the fullest host that they touch, and fill none.
+    /// Returns whether the moves together are worth making: they relieve the fullest of the hosts involved, and make no target
+    /// full.
     public boolean gainsBy(List<Move> moves, LoadLimits limits) {
         ClusterLoad next = after(moves);
         var touched = moves.stream().flatMap(it -> Stream.of(it.vm().host(), it.target())).toList();

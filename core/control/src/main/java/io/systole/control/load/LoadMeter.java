@@ -13,22 +13,24 @@ import java.util.TreeMap;
 
 /// Turns the CPU and memory counters of one host into a [LoadReport] of exponential moving averages.
 public final class LoadMeter {
-    /// A sample of one minute weighs a thirtieth.
+    /// The time constant of the moving average: a sample of one minute has a weight of 1/30.
     private static final double MEAN_SECONDS = 1800;
 
-    /// A mean over less time is replaced by the next sample. It stems from the start of the daemon, when the host is busy.
+    /// A mean that covers less time than this is replaced by the next sample. Such a mean stems from the start of the daemon,
+    /// when the host is busy.
     private static final double PROVISIONAL_SECONDS = 30;
 
-    /// The most that a sample can show, in multiples of the host's cores. The times of samples are not exact.
+    /// The highest plausible CPU use outside the VMs, in multiples of the host's cores. It is above 1 because the times of
+    /// samples are not exact.
     private static final double MAX_OTHER = 1.1;
 
-    /// The same limit for a VM, whose vCPUs may all wait for a core.
+    /// The highest plausible CPU demand of a VM, in the same unit. It includes waiting time, and all vCPUs may wait for a core.
     private static final double MAX_VM = 4;
 
     /// How long a VM that has left stays in the report.
     private static final Duration HANDOVER = Duration.ofMinutes(3);
 
-    /// @param cpuSeconds since any earlier time; for a VM with the time that it has waited for a core
+    /// @param cpuSeconds the CPU time since any earlier moment. For a VM it includes the time spent waiting for a core
     /// @param memory     in MiB
     public record Counter(double cpuSeconds, long memory) {}
 
@@ -40,7 +42,8 @@ public final class LoadMeter {
     private record Mean(double cores, double seconds) {
         static final Mean NONE = new Mean(0, 0);
 
-        /// A counter that has fallen was reset. One that has risen by more than is possible counts something else now.
+        /// Returns the mean with one more sample. The sample is ignored if the counter has fallen, which means a reset. It is
+        /// also ignored if the counter has risen impossibly fast, because then it counts something else.
         Mean with(Counter before, Counter now, double elapsed, double maxCores) {
             if (elapsed <= 0) return this;
             double used = (now.cpuSeconds() - before.cpuSeconds()) / elapsed;
@@ -62,7 +65,7 @@ public final class LoadMeter {
         this.host = host;
     }
 
-    /// @param reports the latest of all hosts, from which a VM that has arrived takes its mean
+    /// @param reports the latest reports of all hosts. A VM that has just arrived takes its mean from its former host's report
     /// @return empty after the first sample
     public Optional<LoadReport> add(Sample sample, List<LoadReport> reports) {
         Sample before = previous.orElse(sample);

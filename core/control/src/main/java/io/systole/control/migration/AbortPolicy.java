@@ -17,8 +17,8 @@ import java.util.Optional;
 /// Decides whether a change in the cluster aborts a running migration. Pacemaker's controller plans nothing while an operation
 /// runs, so a long migration would delay each fencing and recovery.
 public final class AbortPolicy {
-    /// How often one resource may abort the migration of a VM. One that fails again and again must not keep a drain from
-    /// finishing.
+    /// How often the urgent work for one resource may abort the migration of a VM. A resource that fails again and again must not
+    /// keep a drain from finishing.
     private static final int MAX_ABORTS = 2;
 
     private AbortPolicy() {}
@@ -36,13 +36,14 @@ public final class AbortPolicy {
                 .map(AbortReason.Delays::new);
     }
 
-    /// Returns whether the DC is unchanged. A new one does not wait for the former's operations, and may use another scheduler.
+    /// Returns whether the DC is unchanged. A new DC does not wait for the operations of the former DC, and may use another
+    /// scheduler.
     static boolean hasSameDc(Snapshot before, Snapshot now) {
         return CibValues.dc(now.document()).equals(CibValues.dc(before.document()));
     }
 
-    /// Returns whether the host is the DC, and may still wait for a `migrate_to` whose record it has erased when another host
-    /// joined.
+    /// Returns whether the host is the DC, and may still wait for a `migrate_to` that has no record. When another host joins, the
+    /// DC rewrites its own history, which erases the record of a running operation.
     public static boolean mayBeHiddenOn(NodeName host, String resource, Element document) {
         return CibValues.dc(document).filter(host::equals).isPresent()
                 && HiddenOperation.isPossible(

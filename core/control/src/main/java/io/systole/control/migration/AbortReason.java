@@ -17,7 +17,8 @@ public sealed interface AbortReason {
 
     record OutOfTime(Duration timeout) implements AbortReason {}
 
-    /// Returns the report for the scheduler. Only a reason that lies in the migration itself counts as a failed attempt.
+    /// Returns the report for the scheduler. A guest that is too busy and a timeout count as failed attempts; the other reasons
+    /// don't.
     default MigrationReport report(String key) {
         return switch (this) {
             case Cancelled _ -> new MigrationReport.Aborted(key, describe());

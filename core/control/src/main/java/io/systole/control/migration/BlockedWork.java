@@ -20,7 +20,7 @@ import java.util.Set;
 final class BlockedWork {
     private final Snapshot before;
 
-    /// The work that has been due ever since the migration began, and so may be part of its transition.
+    /// The work that has been due ever since the migration began, and so may be part of the migration's own transition.
     private final Set<UrgentWork> planned;
 
     private Snapshot now;
@@ -47,8 +47,9 @@ final class BlockedWork {
                 .toList();
     }
 
-    /// Returns the recoveries that could begin while only migrations run. If that lasts, their transition has been aborted. One
-    /// that needs a migration does not count, unless a fencing has come in between.
+    /// Returns the recoveries that could begin now, but have not, while nothing but migrations is running. If this state lasts,
+    /// the transition with these recoveries has been aborted. A recovery that is planned to follow a migration does not count,
+    /// unless a fencing has come in between.
     List<UrgentWork> stalled() {
         if (due.isEmpty()
                 || !due.stream().allMatch(it -> it.work() instanceof UrgentWork.Recovery)
@@ -70,7 +71,8 @@ final class BlockedWork {
         };
     }
 
-    /// Returns whether an operator has just added or enabled the resource, or it only seems to be down after a clean-up.
+    /// Returns whether a start is due only because of an operator. The resource has just been added or enabled, or it only seems
+    /// to be down after a clean-up.
     private boolean isByOperator(String resource) {
         var histories = OperationHistories.of(now.document());
         return before.observe().primitives().stream()
@@ -84,7 +86,7 @@ final class BlockedWork {
                                                                 host.value(), resource)));
     }
 
-    /// Most VMs keep running when their migration fails.
+    /// Returns whether a failed migration has probably killed the VM. Most VMs keep running when their migration fails.
     private boolean isProbablyDead(String vm) {
         var reports = MigrationReport.all(now.document());
         return OperationHistories.of(now.document()).migrations(vm).stream()

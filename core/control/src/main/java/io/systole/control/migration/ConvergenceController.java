@@ -8,9 +8,10 @@ import java.util.Optional;
 
 /// Makes the live migration of a busy guest converge, and detects early if it can't.
 ///
-/// Each pass that hardly shrinks the [RemainingMemoryTrend] doubles the allowed pause, up to `migration-max-pause`. QEMU
-/// meanwhile raises its throttle. The attempt is given up only when neither can grow and the backlog has stalled. Otherwise it
-/// may run to its timeout.
+/// A migration copies the guest's memory in passes, and pauses the guest to copy the rest. Each pass that hardly shrinks the
+/// remaining memory ([RemainingMemoryTrend]) doubles the allowed pause, up to `migration-max-pause`. QEMU meanwhile throttles the
+/// guest more. The attempt is given up only when neither the pause nor the throttle can grow, and the remaining memory has
+/// stopped shrinking. Otherwise the migration may run to its timeout.
 final class ConvergenceController {
     /// QEMU's default.
     private static final Duration FIRST_PAUSE = Duration.ofMillis(300);
@@ -28,7 +29,7 @@ final class ConvergenceController {
         this.wanted = limit.isZero() ? allowed : capped(allowed);
     }
 
-    /// Returns a new pause to allow, if any. It is returned again until [#allowed] confirms it.
+    /// Returns a new pause to allow, if any. The same pause is returned again until [#allowed] confirms it.
     Optional<Duration> update(Hypervisor.Copying job, Instant now) {
         boolean needsHelp = trend.add(job, now) && !trend.shrinksQuickly();
         if (limit.isZero()) return Optional.empty();
@@ -53,7 +54,8 @@ final class ConvergenceController {
         return !limit.isZero() && trend.isStalled(now) && job.pause().compareTo(limit) > 0;
     }
 
-    /// The hypervisor's estimate ignores what the guest writes meanwhile.
+    /// Returns whether the migration should end within this time. The remaining memory must also shrink quickly, because the
+    /// hypervisor's estimate ignores what the guest writes meanwhile.
     boolean endsWithin(Hypervisor.Copying job, Duration time) {
         return trend.shrinksQuickly()
                 && job.progress().left().orElse(Long.MAX_VALUE) <= time.toSeconds();

@@ -15,7 +15,7 @@ public sealed interface HostPrecheckStatus {
     /// The request for new prechecks could not be sent.
     record NotAsked(List<PrecheckResult> results, String error) implements HostPrecheckStatus {}
 
-    /// The host's `systoled` has ended so recently that this may be a restart.
+    /// The host's `systoled` has ended so recently that it may only be restarting.
     record Restarting(List<PrecheckResult> results) implements HostPrecheckStatus {}
 
     record Ended(List<PrecheckResult> results) implements HostPrecheckStatus {}

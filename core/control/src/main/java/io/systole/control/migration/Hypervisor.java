@@ -56,7 +56,7 @@ public interface Hypervisor {
 
     /// The hypervisor could not be queried. That is normal for some seconds at the end of a migration.
     ///
-    /// @param isGuestGone it has answered that the guest does not run here
+    /// @param isGuestGone the hypervisor has answered that the guest does not run here
     record Unknown(String cause, boolean isGuestGone) implements Job {
         public Unknown(String cause) {
             this(cause, false);

@@ -13,15 +13,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Publishes this host's [MigrationReport]s in a node attribute. Each write ends the running transition, so it writes only news.
+/// Publishes this host's [MigrationReport]s in a node attribute. Each write aborts the running transition, so the attribute is
+/// written only when a report is new.
 final class LocalMigrationReports {
     private final Predicate<String> writer;
     private final Map<String, MigrationReport> published = new LinkedHashMap<>();
     private final List<MigrationReport> deferred = new ArrayList<>();
 
-    /// The keys of each [RetainedMigrationError], by transition key.
+    /// Maps the transition key of a migration to the key under which its error is kept longer; see [RetainedMigrationError].
     private final Map<String, String> lastingKeys = new HashMap<>();
 
+    /// The keys of the errors that must stay published after their history entries are gone.
     private final Set<String> lasting = new HashSet<>();
 
     /// @param writer sets the attribute, and returns whether that has worked
@@ -47,7 +49,7 @@ final class LocalMigrationReports {
             if (RetainedMigrationError.isValid(key, histories)) lasting.add(key);
     }
 
-    /// Drops the reports about other operations with the next change.
+    /// Keeps only the reports with these transition keys, and the retained errors. The attribute follows with the next write.
     void retain(Set<String> keys) {
         lastingKeys.keySet().retainAll(keys);
         published.keySet().removeIf(it -> !keys.contains(it) && !lasting.contains(it));
@@ -70,7 +72,8 @@ final class LocalMigrationReports {
         deferred.clear();
     }
 
-    /// Writes the attribute. Earlier pauses are dropped: only the history needs them, and it has them already.
+    /// Writes the attribute. Earlier reports of a guest's pause are dropped: only `systole history` needs them, and the journal
+    /// has them already.
     private void write(List<MigrationReport> news) {
         var all = new LinkedHashMap<>(published);
         all.values().removeIf(MigrationReport.Paused.class::isInstance);

@@ -29,6 +29,7 @@ public final class MigrationSupervisor {
     /// How long an abort counts towards the limit in [AbortPolicy].
     private static final Duration ABORT_WINDOW = Duration.ofHours(1);
 
+    /// A migration that was aborted in favour of urgent work.
     private record Yield(String resource, UrgentWork work, Instant at) {}
 
     private final NodeName host;
@@ -58,7 +59,8 @@ public final class MigrationSupervisor {
     /// @return the progress of the VMs that are leaving, as far as the hypervisor reports it
     public Map<String, MigrationProgress> update(Snapshot now) {
         if (last == null || last.document() != now.document()) follow(now);
-        // A write ends the transition, so queued migrations would wait for the longest running one.
+        // Deferred reports wait until nothing migrates. A write aborts the transition, so queued
+        // migrations would have to wait for the longest running migration.
         else if (!isAnyMigrating) reports.publishDeferred();
         var progress = new TreeMap<String, MigrationProgress>();
         for (OutgoingMigration outgoing : outgoingMigrations.values())
@@ -161,7 +163,8 @@ public final class MigrationSupervisor {
                 hypervisor
                         .lastError(guest(operation, now))
                         .map(Secrets.of(now.document())::maskedIn);
-        // Only other migrations could delay the probes that find this out.
+        // Probes will find out that the guest is gone. Only running migrations can delay these
+        // probes, so only then is the hypervisor queried.
         if (isAnyMigrating
                 && hypervisor.job(guest(operation, now)) instanceof Hypervisor.Unknown it
                 && it.isGuestGone())

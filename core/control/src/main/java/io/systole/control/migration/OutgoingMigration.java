@@ -17,16 +17,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Supervises one `migrate_to` that runs on this host, for [MigrationSupervisor]: raises its allowed pause, or aborts it.
 final class OutgoingMigration {
-    /// A migration that is about to end may delay urgent work for so long.
+    /// How long a migration that is about to end may delay urgent work.
     private static final Duration GRACE = Duration.ofSeconds(2);
 
-    /// At its timeout the agent is killed, after which libvirt may keep copying and Xen may leave the guest suspended.
+    /// How long before its timeout a migration is aborted. At the timeout the agent is killed, after which libvirt may keep
+    /// copying and Xen may leave the guest suspended.
     private static final Duration BEFORE_TIMEOUT = Duration.ofSeconds(10);
 
-    /// libvirt doesn't answer during the final pause, and doesn't know the guest once it has left.
+    /// How long the hypervisor may fail to answer before that is a problem. libvirt doesn't answer during the guest's final
+    /// pause, and doesn't know the guest once it has left.
     private static final Duration USUAL_SILENCE = Duration.ofSeconds(15);
 
-    /// The controller may take that long to begin the next step of a transition.
+    /// How long Pacemaker's controller may take to begin the next step of a transition.
     private static final Duration USUAL_GAP = Duration.ofSeconds(5);
 
     private final String key;
@@ -43,23 +45,27 @@ final class OutgoingMigration {
 
     private boolean mayAbort;
 
-    /// Unlike `mayAbort`, this is also true if only a deadline of the host forbids other aborts.
+    /// Whether the migration may be aborted just before its timeout. Unlike `mayAbort`, this is also true while the source is
+    /// about to shut down or be fenced.
     private boolean mayEndAtTimeout;
 
-    /// A shutdown of the host may shorten the timeout.
+    /// The timeout of the migration. A shutdown of the host may shorten it.
     private Duration timeout;
 
     /// A reason that leads to an abort only if nothing changes for some time.
     private Optional<AbortReason> stall = Optional.empty();
 
     private Instant changedAt;
+
+    /// A reason to abort without waiting for a stall: a cancellation, or new urgent work.
     private Optional<AbortReason> demand = Optional.empty();
+
     private Optional<Instant> demandedAt = Optional.empty();
     private Optional<AbortReason> aborted = Optional.empty();
     private Optional<String> problem = Optional.empty();
     private @Nullable Instant answeredAt;
 
-    /// @param before the cluster just before it began
+    /// @param before the cluster just before the migration began
     OutgoingMigration(
             RecordedMigration operation,
             RunningMigration migration,
@@ -94,7 +100,7 @@ final class OutgoingMigration {
     }
 
     /// Returns whether the migration may be running without a record. Whenever a host joins, the DC rewrites its own history,
-    /// which erases the record of a running operation. It still waits for the result, and plans nothing meanwhile.
+    /// which erases the record of a running operation. The DC still waits for the result, and plans nothing meanwhile.
     boolean isHidden(Snapshot now) {
         return AbortPolicy.hasSameDc(before, now)
                 && AbortPolicy.mayBeHiddenOn(migration.source(), resource(), now.document());
@@ -199,8 +205,8 @@ final class OutgoingMigration {
         return isLate ? Optional.of(new AbortReason.OutOfTime(timeout)) : Optional.empty();
     }
 
-    /// Publishes the report before it aborts, so that the scheduler has it with the result. A refusal is retried, because the
-    /// agent may not have begun to copy yet.
+    /// Aborts the migration. The report is published first, so that the scheduler has it when the operation's result arrives. A
+    /// refused abort is retried, because the agent may not have begun to copy yet.
     private void abort(AbortReason reason) {
         reports.publish(reason.report(key));
         switch (hypervisor.abort(guest)) {

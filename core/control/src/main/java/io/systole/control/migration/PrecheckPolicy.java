@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 public final class PrecheckPolicy {
     private PrecheckPolicy() {}
 
-    /// Returns the libvirt and Xen VMs that are not cloned. The agent decides, because others have a parameter `config`, too.
+    /// Returns the libvirt and Xen VMs that are not cloned. They are recognized by their agent, because other agents have a
+    /// parameter `config`, too.
     public static Set<String> vms(Cib cib) {
         return cib.configuration().resources().stream()
                 .flatMap(PrecheckPolicy::singlePrimitives)
@@ -74,8 +75,8 @@ public final class PrecheckPolicy {
                 .toList();
     }
 
-    /// Selects the VMs whose files must be on the host now. Storage or a bridge that the cluster starts with the VM would look
-    /// missing.
+    /// Selects the VMs whose files must be on the host now. A VM is left out if the cluster has yet to start its storage or
+    /// bridge on this host, because these would look missing.
     public static List<Hypervisor.Guest> checkable(
             List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
         var needs = new DependencyGraph(cluster.cib());
@@ -97,7 +98,7 @@ public final class PrecheckPolicy {
                 .toList();
     }
 
-    /// Selects the VMs that run on the host. Only their migration connections start there.
+    /// Selects the VMs that run on the host. Only for these VMs does a migration connection start from this host.
     public static List<Hypervisor.Guest> local(
             List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
         Set<String> here =
@@ -181,7 +182,7 @@ public final class PrecheckPolicy {
                                 atSource.getOrDefault(result.resource(), List.of()))
                         .ifPresent(problems::add);
         });
-        // The copies of a managed definition are compared by their versions.
+        // If Systole manages a definition, its copies are compared by version, not by checksum.
         var notes = DefinitionNotes.all(document);
         problems.removeIf(it ->
                 it.kind() == Kind.DEFINITION_DIFFERS
@@ -203,8 +204,8 @@ public final class PrecheckPolicy {
             case PrecheckResult.Unreachable(var vm, var target, var error) ->
                     Optional.of(new MigrationProblem(vm, target, Kind.UNREACHABLE, error))
                             .filter(_ -> isSource);
-            // A guest does not need what its own host lacks, too: a bridge may be isolated on
-            // purpose, and a disk may have been detached.
+            // If the VM's own host lacks the same thing, the guest evidently runs without it: a
+            // bridge may be isolated on purpose, and a disk may have been detached.
             case PrecheckResult.Lacks(var vm, var kind, var subject) ->
                     Optional.of(new MigrationProblem(vm, host, kind, subject))
                             .filter(_ ->

@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks the memory that a live migration has yet to send after its first pass, and detects whether that still shrinks.
+/// Tracks the memory that a live migration has yet to send after its first pass over the guest's memory, and detects whether this
+/// backlog still shrinks.
 ///
-/// QEMU's rounds are no measure for that: since 9.2 it also counts one every 5 s when it may throttle. So a pass is over when as
-/// much has been sent as was left at any time during it.
+/// QEMU's count of rounds can't be used to tell passes apart: since version 9.2 it also counts a round every 5 s when it may
+/// throttle. So the peak of a pass is the largest backlog seen during the pass, and the pass is over when that many bytes have
+/// been sent.
 final class RemainingMemoryTrend {
-    /// A pass is an improvement if its peak is below this share of another.
+    /// A pass is an improvement on an earlier pass if its peak is below this share of the earlier peak.
     private static final double SMALLER = 0.98;
 
     private static final double CLEARLY_SMALLER = 0.9;
@@ -22,7 +24,7 @@ final class RemainingMemoryTrend {
     private long lastPeak = Long.MAX_VALUE;
     private long lowestPeak = Long.MAX_VALUE;
 
-    /// The peak of the last pass, as a share of the one before.
+    /// The peak of the last pass, divided by the peak of the pass before.
     private double ratio;
 
     private int passesSinceLowest;
@@ -56,12 +58,13 @@ final class RemainingMemoryTrend {
         lowestAt = now;
     }
 
-    /// Returns whether the last pass has gained a tenth. True as long as that is unknown.
+    /// Returns whether the last pass has shrunk the backlog by more than a tenth. True as long as that is unknown.
     boolean shrinksQuickly() {
         return ratio < CLEARLY_SMALLER;
     }
 
-    /// A backlog that falls again after a burst of writes is not stalled, although it has been lower before.
+    /// Returns whether the backlog has stopped shrinking. A backlog that falls again after a burst of writes is not stalled,
+    /// although it has been lower before.
     boolean isStalled(Instant now) {
         return lowestAt != null
                 && passesSinceLowest >= STALLED_PASSES

@@ -89,7 +89,8 @@ public final class VmFindings {
         return List.copyOf(found);
     }
 
-    /// Returns a finding if all online hosts but the VM's own lack something that it needs.
+    /// Returns a finding if no other host could start the VM, because each online host but its own lacks something that the VM
+    /// needs.
     private static Optional<VmFinding> withoutHost(
             String vm,
             Optional<NodeName> home,

@@ -9,10 +9,11 @@ public enum QuorumLoss {
     FENCE,
     IGNORE,
 
-    /// SBD without a disk resets them, whatever the option says.
+    /// SBD without a disk resets the hosts, whatever the option says.
     RESET;
 
-    /// Returns whether SBD resets the host that is left although it has the quorum, as it does with `two_node`.
+    /// Returns whether SBD resets the last remaining host even though that host has the quorum. This happens with Corosync's
+    /// `two_node`.
     public boolean resetsDespiteQuorum(Votes left) {
         return this == RESET && left.isTwoNode() && left.hosts().size() == 1;
     }

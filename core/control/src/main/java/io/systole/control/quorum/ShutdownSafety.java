@@ -10,8 +10,8 @@ public sealed interface ShutdownSafety {
     /// @param waitsForAll the other hosts would not regain the quorum after a restart, while this one is off
     record Harmless(boolean waitsForAll) implements ShutdownSafety {}
 
-    /// @param others hosts that may go at any time, and are not counted either
-    /// @param left   the votes without them all
+    /// @param others further hosts that may shut down at any time, so that their votes are not counted either
+    /// @param left   the votes that remain without this host and the `others`
     record CostsQuorum(List<NodeName> others, int left, int needed, QuorumLoss then)
             implements ShutdownSafety {
         /// Returns whether the votes would suffice for Corosync, but not for SBD.
@@ -30,7 +30,7 @@ public sealed interface ShutdownSafety {
         return this instanceof Harmless;
     }
 
-    /// @param others hosts that may go at any time
+    /// @param others further hosts that may shut down at any time
     static ShutdownSafety of(
             NodeName host, List<NodeName> others, Optional<Votes> known, QuorumLoss then) {
         if (then == QuorumLoss.IGNORE) return new Harmless(false);

@@ -11,7 +11,7 @@ import java.util.List;
 /// @param expected   all votes, with those that are missing
 /// @param needed     for the quorum; 1 with `two_node`
 /// @param waitForAll a host that starts has no quorum before it has seen all others
-/// @param tieBreaker exactly half of the votes may do, depending on whose they are
+/// @param tieBreaker exactly half of the votes may be a quorum, depending on which hosts have them
 public record Votes(
         List<Voter> hosts,
         int device,
@@ -57,7 +57,8 @@ public record Votes(
                 tieBreaker);
     }
 
-    /// Returns the present votes. The device counts only if each host has its vote, because each host counts for itself.
+    /// Returns the number of present votes. The quorum device counts only if it votes for every host, because each host computes
+    /// the quorum for itself.
     public int total() {
         boolean hasDevice = !hosts.isEmpty() && hosts.stream().allMatch(Voter::hasDevice);
         return hosts.stream().mapToInt(Voter::votes).sum() + (hasDevice ? device : 0);

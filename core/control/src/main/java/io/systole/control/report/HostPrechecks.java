@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// The combined results of all hosts' migration prechecks, with their boot ids and schedulers.
 ///
-/// @param boots an id that changes with each boot, by the name of each host whose `systoled` runs or restarts
+/// @param boots the boot id of each host whose `systoled` runs or restarts, by host name. The id changes with each boot
 /// @param schedulers the hosts whose scheduler has reported that it is Systole
 /// @param missed the prechecks that have not run, so that problems may be unknown
 public record HostPrechecks(

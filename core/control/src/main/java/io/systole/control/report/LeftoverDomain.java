@@ -3,7 +3,7 @@ package io.systole.control.report;
 import io.systole.model.NodeName;
 import java.util.List;
 
-/// A domain that a failed migration has left in a hypervisor, or a paused guest, which the cluster does not see.
+/// A domain that a failed migration has left in a hypervisor, or a guest that is paused. The cluster notices neither.
 ///
 /// @param what    what is found, as a sentence
 /// @param remedy  what helps; it leads up to the command, and has no full stop
@@ -16,7 +16,7 @@ public record LeftoverDomain(
         SUSPENDED
     }
 
-    /// Selects the leftovers of the resource, or on the host, with this name.
+    /// Selects the leftovers whose resource or host has this name.
     public static List<LeftoverDomain> about(String name, List<LeftoverDomain> all) {
         return all.stream().filter(it -> it.resource.equals(name) || it.host.isSame(name)).toList();
     }

@@ -15,14 +15,15 @@ import java.util.regex.Pattern;
 ///
 /// @param minutes how long the host has been measuring
 /// @param other   what the host uses besides these VMs
-/// @param vms     also those that have just left, until their new host reports them
+/// @param vms     the host's VMs. A VM that has just left stays listed until its new host reports it
 public record LoadReport(
         NodeName host, Instant at, long minutes, Amount capacity, Amount other, List<Vm> vms) {
     public static final ReportType<LoadReport> TYPE =
             new ReportType<>(
                     "systole-load", Duration.ofMinutes(3), LoadReport::parse, LoadReport::at);
 
-    /// With a sample each minute, every second one is published. A longer interval would let the report expire.
+    /// The age at which a report is published again even without a change. With a sample each minute, every second sample is
+    /// published. A longer interval would let the report expire.
     private static final Duration RENEWAL_AGE = Duration.ofSeconds(90);
 
     /// The change worth publishing, as a share of the host's capacity. It is well below the least gain for which a VM is moved.
@@ -67,8 +68,8 @@ public record LoadReport(
         return TYPE.withAge(host, this, now).current().isPresent();
     }
 
-    /// Returns whether this report is so recent, and so close to the newer one of the same host, that the newer need not be
-    /// published.
+    /// Returns whether a newer report of the same host need not be published, because this report is recent and has nearly the
+    /// same values.
     public boolean canSubstituteFor(LoadReport newer) {
         if (Duration.between(at, newer.at).abs().compareTo(RENEWAL_AGE) > 0
                 || newer.minutes < minutes

@@ -44,7 +44,8 @@ public record MissedPrecheck(
         return new MissedPrecheck(reason, Optional.of(host), List.of(), Optional.empty(), detail);
     }
 
-    /// Returns whether this affects a migration. The source counts, too, because the target's results are compared with its own.
+    /// Returns whether this missed precheck affects a migration. A precheck missed on the source counts, too, because the
+    /// target's results are compared with the source's.
     public boolean concerns(String vm, NodeName from, NodeName to) {
         boolean isOnTheWay =
                 target.isPresent()
@@ -57,7 +58,7 @@ public record MissedPrecheck(
         return new MissedPrecheck(reason, host, vms, target, detail);
     }
 
-    /// Returns a warning for each reason and error. Those beyond a limit are only counted.
+    /// Returns a warning for each reason and error. If there are too many, the last warning only counts the rest.
     public static List<Warning> warnings(List<MissedPrecheck> missed) {
         var alike =
                 missed.stream()

@@ -3,8 +3,8 @@ package io.systole.control.report;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Says whether the command that does the work of a maintenance run is still running. It holds a lease outside the CIB, because
-/// each change of the CIB aborts a transition.
+/// Says whether the command that does the work of a maintenance run is still running. The command shows this by renewing a lease.
+/// The lease is kept outside the CIB, because each change of the CIB aborts a transition.
 public enum RunCommandState {
     RUNNING,
     GONE,

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A risk in a VM's definition, storage or state, because of which it may not restart as it was, or can't migrate.
+/// A risk in a VM's definition, storage or state. The VM may not restart as it was, or it can't migrate.
 ///
 /// @param resource [#ALL] if it concerns all VMs of the host
 /// @param host     where it was found; for [Kind#DISK_OUTDATED] and [Kind#NO_HOST] where the VM runs

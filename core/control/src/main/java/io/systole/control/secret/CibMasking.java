@@ -33,8 +33,8 @@ public final class CibMasking {
 
     private CibMasking() {}
 
-    /// Returns the masked CIB. The scheduler decides the same for it, because the digests of the operations match the masked
-    /// parameters wherever they matched the true ones.
+    /// Returns the masked CIB. The digests in the operation histories are adjusted: a digest that matched the true parameters
+    /// matches the masked parameters. So the scheduler decides the same for both CIBs.
     public static Element of(Element document, Instant now) {
         var secrets = Secrets.of(document);
         Element masked =
@@ -72,7 +72,7 @@ public final class CibMasking {
 
     /// Returns the masked `configuration` element of a CIB, which may be a past one.
     ///
-    /// @param number the version of that configuration. A mask includes it if the secret has changed since
+    /// @param number the version of that configuration. It is appended to the mask of each secret that has changed since
     public static Element configuration(Element document, String number, Element present) {
         var secrets = Secrets.of(document, present);
         var now = ConfiguredValues.of(present);

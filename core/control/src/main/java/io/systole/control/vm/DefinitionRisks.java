@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 public record DefinitionRisks(String vm, Definition definition, StorageResources.OnHost storage) {
     /// Returns the migration and storage risks of a VM that runs on this host.
     ///
-    /// @param needs whether the cluster starts a storage resource before it
+    /// @param needs tests whether the cluster starts a given storage resource before the VM
     public List<Found> ofRunning(Predicate<String> needs) {
         var found = new LinkedHashSet<Found>();
 
@@ -38,7 +38,7 @@ public record DefinitionRisks(String vm, Definition definition, StorageResources
 
     /// Returns a finding if this host has TPM state or UEFI variables that a stop, or a start on another host, would lose.
     ///
-    /// @param guest as it runs here, or else the definition
+    /// @param guest the XML of the guest if it runs on this host, otherwise the VM's definition
     public List<Found> ofState(Definition guest) {
         List<HostUse> unsaved =
                 guest.stateFiles().stream()

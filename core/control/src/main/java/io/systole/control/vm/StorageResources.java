@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /// Finds the cluster resource that provides the storage for a path: a file system, a volume group, DRBD or iSCSI.
 public final class StorageResources {
-    /// On another host such a name means another disk.
+    /// Device names that the kernel assigns. On another host such a name means another disk.
     private static final String KERNEL_NAMES = "/dev/(sd|vd|xvd|hd|nvme|md|loop|dm-)[^/]*";
 
     /// @param resource the primitive, or its clone
@@ -77,7 +77,8 @@ public final class StorageResources {
         devices.add(new Devices(Pattern.compile(names), resource));
     }
 
-    /// The device mapper doubles each hyphen in a name.
+    /// Returns a pattern for the device names of an LVM volume, or of all volumes of the group. The device mapper doubles each
+    /// hyphen in a name.
     private static String volumes(String group, String volume) {
         return "/dev/%s/%s|/dev/(mapper/|disk/by-id/dm-name-)%s-%s"
                 .formatted(
@@ -138,12 +139,13 @@ public final class StorageResources {
                     .replaceFirst("/$", "");
         }
 
-        /// A link in the directory may lead out of it, but a device is found by its name.
+        /// Returns whether the path is below the directory once links are resolved, because a link may lead out of the directory.
+        /// A device, in contrast, is matched by any of its names.
         public boolean isBelow(String path, String directory) {
             return (real(path) + "/").startsWith(real(directory) + "/");
         }
 
-        /// Returns whether a file is on storage that follows the VM or that all hosts see.
+        /// Returns whether a file is on storage that a cluster resource provides, or on a shared file system.
         public boolean isShared(String path) {
             return resource(path).isPresent() || locate(path).isSharedFileSystem();
         }
@@ -153,7 +155,8 @@ public final class StorageResources {
             return !isShared(path) && (!locate(path).isDevice() || path.matches(KERNEL_NAMES));
         }
 
-        /// Returns whether a TPM or UEFI state file is local. One in the directory of a disk is as safe as that disk.
+        /// Returns whether a TPM or UEFI state file is local. A file in the directory of one of the VM's disks does not count,
+        /// because it is as safe as that disk.
         public boolean isLocal(HostUse state, Definition domain) {
             return isLocal(state.source())
                     && domain.uses().stream()

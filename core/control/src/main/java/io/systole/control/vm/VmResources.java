@@ -130,6 +130,7 @@ public final class VmResources {
         return transport;
     }
 
+    /// Returns whether the cluster uses utilization: a placement strategy is set, or a host declares a capacity.
     private boolean isCounted() {
         return !cluster.observe().option("placement-strategy").orElse("default").equals("default")
                 || capacities().findAny().isPresent();
@@ -202,7 +203,8 @@ public final class VmResources {
                 .anyMatch(it -> it.name().equals("resource-stickiness") && !it.value().equals("0"));
     }
 
-    /// Updates the VM's utilization from its definition, except where the agent would set it back to that of the running guest.
+    /// Updates the VM's utilization from its definition. An attribute that the agent sets by itself is skipped, because the agent
+    /// would reset it to the running guest's value.
     public Element resized(Element document, String vm, Definition definition) {
         Map<String, String> parameters =
                 cluster.observe().parameters(vm, cluster.hosts().getFirst());

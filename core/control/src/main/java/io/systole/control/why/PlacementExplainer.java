@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class PlacementExplainer {
     private PlacementExplainer() {}
 
-    /// Explains why a resource is on its host, how the hosts compare, and what would fix it.
+    /// Explains why a resource is on its host, how the hosts compare, and what would change the decision.
     public static Answers why(Snapshot cluster, String resource) {
         Schedule plan = cluster.schedule();
         var advisor = Advisor.of(plan);

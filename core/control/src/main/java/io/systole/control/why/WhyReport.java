@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 ///
 /// @param thing   the host or resource that was asked about
 /// @param because sentences, each the reason of the one before
-/// @param advice  what would change it, as sentences
+/// @param advice  what would change the answer, as sentences
 /// @param hosts   how the hosts compare for the resource
 public record WhyReport(
         String thing,

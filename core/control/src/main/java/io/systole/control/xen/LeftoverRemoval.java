@@ -3,21 +3,22 @@ package io.systole.control.xen;
 import io.systole.model.NodeName;
 import java.util.List;
 
-/// The verdict on whether `systoled` may destroy the copy of a Xen guest that a failed migration has left.
+/// The verdict on whether `systoled` may destroy a *copy*: the second domain of a Xen guest, which a failed migration has left.
 ///
-/// It may if, after the copy was seen, the guest ran on another host and no `xl` was sending it. Then the copy's memory is
-/// outdated, and nothing is left that could complete it. That stays true if a retry begins at this moment, which makes a domain
-/// with another id, and it holds without the cluster's record of pending operations.
+/// Destroying is allowed if, after the copy was seen, the guest ran on another host and no `xl` was sending the guest. Then the
+/// copy's memory is outdated, and no process is left that could complete the copy. This stays true if the migration is retried at
+/// this moment, because a retry makes a domain with another id. The rule does not rely on the cluster's record of pending
+/// operations.
 public sealed interface LeftoverRemoval {
     record Allowed(NodeName runsOn) implements LeftoverRemoval {}
 
     record MigrationUnderWay() implements LeftoverRemoval {}
 
-    /// No host has confirmed that it has the guest. The copy may be all that is left of it.
+    /// No host has confirmed that it has the guest. The copy may be all that is left of the guest.
     record Unanswered() implements LeftoverRemoval {}
 
-    /// The guest is not running, so the copy may be needed. Besides, the retry that fails on the copy is what wakes a suspended
-    /// guest.
+    /// The guest is not running, so the copy may be needed. Besides, the copy makes the next migration attempt fail, and `xl`
+    /// resumes a suspended guest after such a failure.
     record GuestStandsStill(NodeName on) implements LeftoverRemoval {}
 
     /// Destroying the copy might release the disks of the guest.

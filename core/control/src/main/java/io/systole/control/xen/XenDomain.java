@@ -35,7 +35,7 @@ public record XenDomain(String name, int id, State state, boolean isSent) {
         return isIncoming() || name.endsWith(MIGRATED_AWAY);
     }
 
-    /// Returns whether this state is normal only during a migration.
+    /// Returns whether the domain is in a state that should occur only during a migration.
     public boolean isInTransit() {
         return state == State.SUSPENDED || (isCopy() && state == State.PAUSED);
     }

@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Selects the Xen domains that a host reports to the others: migration copies, suspended and paused guests, and guests of which
-/// some host has a copy.
+/// Selects the Xen domains that a host reports to the other hosts. These are copies (the second domains that migrations create),
+/// suspended and paused guests, and guests of which some host has a copy.
 public final class XenDomainFilter {
     private XenDomainFilter() {}
 
     /// @param received     what all hosts had reported before the domains were listed
     /// @param resources the resource ids by guest name; other domains are not the cluster's
-    /// @param run       differs from host to host and from boot to boot, unlike the ids of domains
+    /// @param run       an id that makes the marks of copies unique. It differs from host to host and from boot to boot, unlike
+    ///                  the ids of domains
     public static List<XenDomainReport> of(
             NodeName host,
             List<XenDomainReport> received,
@@ -35,7 +36,7 @@ public final class XenDomainFilter {
         return List.copyOf(reports);
     }
 
-    /// A domain arrives and leaves under the same id.
+    /// Returns the unique mark of a copy. It includes the direction, because a domain arrives and later leaves under the same id.
     private static String mark(XenDomain copy, String run) {
         return run + (copy.isIncoming() ? "-in-" : "-away-") + copy.id();
     }

@@ -5,10 +5,11 @@ import java.util.List;
 
 /// A host's report to the other hosts about one of its Xen domains, from which [LeftoverRemoval] decides.
 ///
-/// The host of a migration copy gives it a unique mark. The host of the guest reads the mark, then checks the guest, and repeats
-/// the mark. So its report is known to be newer than the copy, whatever the clocks say.
+/// A *copy* is the second domain that a migration creates. Its host gives the copy a unique mark. The host of the guest reads the
+/// mark, then checks the guest, and repeats the mark in its own report. So the guest's report is known to be newer than the copy,
+/// whatever the clocks say.
 ///
-/// @param marks for a copy, its own; for a guest, those that had been read before it was checked
+/// @param marks for a copy, its own mark; for a guest, the marks that its host had read before it checked the guest
 public record XenDomainReport(
         NodeName host, String resource, XenDomain domain, List<String> marks) {
     public XenDomainReport {
@@ -19,6 +20,7 @@ public record XenDomainReport(
         return domain.isCopy() && domain.guest().equals(guest.name());
     }
 
+    /// Returns whether this report is about the guest of that copy, and is newer than the copy.
     boolean answers(XenDomainReport copy) {
         return copy.isCopyOf(domain) && copy.marks.stream().anyMatch(marks::contains);
     }

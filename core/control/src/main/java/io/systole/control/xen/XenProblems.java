@@ -39,8 +39,8 @@ public final class XenProblems {
                                         copy.host(),
                                         vm,
                                         copy.domain().isIncoming() ? "there" : "from there");
-        // The command uses the name, because it may be typed much later: a copy that has become the
-        // guest keeps its id.
+        // The command names the domain instead of its id, because it may be typed much later. By
+        // then this domain may have become the running guest, with the same id but another name.
         String command = "xl destroy " + quoted(name);
         return remedy(copy, removal)
                 .map(it ->
@@ -84,8 +84,9 @@ public final class XenProblems {
         };
     }
 
-    /// Reports a suspended guest, and suggests a retry. `xl` resumes a guest when its migration fails, as each does that meets a
-    /// leftover. The clean-up ends the back-off.
+    /// Reports a suspended guest, and suggests migrating it again. A migration to a host with a leftover domain always fails, and
+    /// `xl` resumes the guest after a failed migration. The suggested `systole cleanup` ends the backoff, so that the attempt
+    /// begins at once.
     private static Optional<LeftoverDomain> suspended(
             XenDomainReport guest, List<XenDomainReport> all) {
         XenDomain domain = guest.domain();
@@ -112,8 +113,8 @@ public final class XenProblems {
                         retry.orElse("systole restart " + quoted(vm))));
     }
 
-    /// Reports a guest paused by `xl pause`. One that a start or a migration has paused must not be resumed: it might then run
-    /// twice.
+    /// Reports a guest paused by `xl pause`. A guest that a start or a migration has paused is not reported: resuming it might
+    /// make it run twice.
     private static Optional<LeftoverDomain> paused(
             XenDomainReport guest, List<XenDomainReport> all, XenResources cluster) {
         XenDomain domain = guest.domain();

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The state of the resources with the agent `Xen`, read from a CIB. Clones are left out, because a guest on another host says
-/// nothing about theirs.
+/// The state of the resources with the agent `Xen`, read from a CIB. Clones are left out, because a clone's guest on one host
+/// says nothing about its guest on another host.
 public final class XenResources {
     private static final String AGENT = "Xen";
     private static final List<String> LEFT_ALONE = List.of("blocked", "maintenance", "unmanaged");
