@@ -98,7 +98,7 @@ class DoctorTest extends SimulatedCommands {
     }
 
     @ParameterizedTest
-    @CsvSource({"20m, false", "90s, true"})
+    @CsvSource({"20m, false", "110s, true"})
     void aMigrationIsComparedWithTheDefaultTimeoutOfOperations(String timeout, boolean isTight) {
         Element defaults =
                 Element.of("op_defaults")
@@ -119,7 +119,7 @@ class DoctorTest extends SimulatedCommands {
                         SimulatedCluster.Setup.usual(1).with(slowMigration));
         cluster.powerOn();
         cluster.runTo(cluster.now().plusSeconds(300));
-        type("migrate domU1 xen2");
+        assertEquals(0, type("pin domU1 xen2"), () -> out + err);
         type("doctor");
         assertEquals(isTight, out.contains("The last live migration of domU1"), out);
     }

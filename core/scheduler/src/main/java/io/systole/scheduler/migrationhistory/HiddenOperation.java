@@ -23,8 +23,8 @@ public final class HiddenOperation {
         return !entries.isEmpty();
     }
 
-    /// Whether the hidden operation may be a `migrate_to`. That is impossible if the node's last entry is a stop, or a probe that
-    /// found nothing.
+    /// Whether the hidden operation may be a `migrate_to`. That is impossible if the node's last entry is a successful stop, or a
+    /// probe that found nothing.
     public static boolean mayBeDeparture(List<HistoryEntry> entries) {
         if (!isPossible(entries)) return false;
         HistoryEntry last = HistoryOrder.sorted(entries).getLast();
