@@ -53,7 +53,7 @@ final class MissedHistory {
     private final List<Duration> pauses;
     private final Consumer<String> log;
     private final RecurringFailure failures;
-    private final Semaphore occasions = new Semaphore(0);
+    private final Semaphore triggers = new Semaphore(0);
     private final Set<GapRequest> answered = new HashSet<>();
 
     /// @param directory the directory of this host's journal
@@ -78,7 +78,7 @@ final class MissedHistory {
 
     /// Starts a new series of attempts. Call this when the daemon has just connected, or has missed something.
     void trigger() {
-        occasions.release();
+        triggers.release();
     }
 
     /// Runs forever.
@@ -86,10 +86,10 @@ final class MissedHistory {
     /// @param self empty until this daemon has its certificate and its port
     void run(Supplier<Optional<Identity>> self) throws InterruptedException {
         while (true) {
-            occasions.acquire();
+            triggers.acquire();
             for (int attempt = 0; attempt < pauses.size(); attempt++) {
                 long pause = pauses.get(attempt).toMillis();
-                if (occasions.tryAcquire(pause, TimeUnit.MILLISECONDS)) attempt = -1;
+                if (triggers.tryAcquire(pause, TimeUnit.MILLISECONDS)) attempt = -1;
                 else tryOnce(self.get(), attempt == pauses.size() - 1);
             }
         }

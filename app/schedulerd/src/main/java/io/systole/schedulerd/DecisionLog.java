@@ -38,7 +38,7 @@ final class DecisionLog {
         return isSaved ? saved.get() : archive.next(decision.series(), decision.kept());
     }
 
-    void keep(SchedulerRequest request, DaemonDecision decision, Slot slot) {
+    void logAndSave(SchedulerRequest request, DaemonDecision decision, Slot slot) {
         if (!decision.notice().equals(logged))
             decision.notice().ifPresent(it -> log.error(it.describe()));
         logged = decision.notice();

@@ -44,7 +44,7 @@ final class RequestHandler {
     /// How long to wait before the next attempt where there is no decision.
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    private static final Duration MOMENT = Duration.ofSeconds(2);
+    private static final Duration QUICK_RECHECK = Duration.ofSeconds(2);
 
     /// The scheduler recurses along chains of dependencies, so it needs a large stack.
     private static final int STACK = 64 * 1024 * 1024;
@@ -156,7 +156,7 @@ final class RequestHandler {
             return afterFailure(request, now, cause == null ? failed : cause);
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
-            return nothing(document, now, Optional.empty());
+            return emptyDecision(document, now, Optional.empty());
         }
     }
 
@@ -172,7 +172,7 @@ final class RequestHandler {
     /// Returns an empty decision in place of one that is too large to deliver: without any reply the controller would exit.
     DaemonDecision undeliverable(SchedulerRequest request) {
         String why = "the plan does not fit into the controller's buffer; raise PCMK_ipc_buffer";
-        return nothing(
+        return emptyDecision(
                 request.document(),
                 clock.instant(),
                 Optional.of(new SchedulerNotice(Kind.UNDECIDED, why)));
@@ -181,7 +181,7 @@ final class RequestHandler {
     /// Returns the graph for the [WarmUp]. It does the work of a decision, but nothing is counted, logged or remembered.
     String dryRun(SchedulerRequest request) {
         Instant now = clock.instant();
-        Cib cib = understand(request.document());
+        Cib cib = readCib(request.document());
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
         var decision = LiveScheduler.decide(cib, now, policy, 0, request.version());
         var _ = ConfigurationProblems.of(request.document());
@@ -189,14 +189,14 @@ final class RequestHandler {
         return GraphXml.write(decision.graph());
     }
 
-    private Cib understand(Element document) {
+    private Cib readCib(Element document) {
         return CibReader.fromTree(
                 document, installed.orElseGet(() -> CibReader.pacemakerOf(document)));
     }
 
     private DaemonDecision calculate(SchedulerRequest request, Instant now) {
         Element document = request.document();
-        Cib cib = understand(document);
+        Cib cib = readCib(document);
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
         var decision = scheduling.decide(cib, now, policy, transition, request.version());
         logAccepted(words(decision.accepted()));
@@ -260,7 +260,7 @@ final class RequestHandler {
                 failures <= RETRIES_BEFORE_FALLBACK && asksForContinuity(request, now);
         if (!shouldRetry) return fallBack(request, now, placeOf(failure));
         log.error(what + " No actions for now; retrying in 10 s.");
-        return nothing(request.document(), now, Optional.empty());
+        return emptyDecision(request.document(), now, Optional.empty());
     }
 
     private static String placeOf(Throwable failure) {
@@ -287,7 +287,7 @@ final class RequestHandler {
     private DaemonDecision byStock(
             Optional<Element> answer, Element document, Instant now, SchedulerNotice why) {
         if (answer.isEmpty())
-            return nothing(
+            return emptyDecision(
                     document, now, Optional.of(new SchedulerNotice(Kind.UNDECIDED, why.detail())));
         Element graph = answer.get().with("transition_id", Integer.toString(transition));
         boolean hasWork =
@@ -298,7 +298,7 @@ final class RequestHandler {
         stockPlans = hasWork ? stockPlans + 1 : 0;
         Optional<Instant> again =
                 hasWork && stockPlans <= STOCK_RECHECKS
-                        ? Optional.of(now.plus(MOMENT))
+                        ? Optional.of(now.plus(QUICK_RECHECK))
                         : Optional.empty();
         if (again.isPresent())
             graph = graph.with("recheck-by", Long.toString(again.get().getEpochSecond()));
@@ -326,17 +326,17 @@ final class RequestHandler {
         log.notice(why);
         return new DaemonDecision(
                 transition,
-                emptyGraph(now.plus(MOMENT)),
+                emptyGraph(now.plus(QUICK_RECHECK)),
                 now,
                 InputSeries.INPUT,
                 kept(InputSeries.INPUT, document),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(now.plus(MOMENT)));
+                Optional.of(now.plus(QUICK_RECHECK)));
     }
 
-    private DaemonDecision nothing(
+    private DaemonDecision emptyDecision(
             Element document, Instant now, Optional<SchedulerNotice> notice) {
         Instant again = now.plus(PAUSE);
         return new DaemonDecision(

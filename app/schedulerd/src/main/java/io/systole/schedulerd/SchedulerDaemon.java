@@ -195,7 +195,7 @@ final class SchedulerDaemon {
                 MessageWriter.event(asked.message().layout(), ++messages, text, asked.bufferSize());
         if (frames.getFirst().length > asked.bufferSize()) return false;
         server.sendEvents(asked.client(), frames);
-        decisionLog.keep(request, decision, slot);
+        decisionLog.logAndSave(request, decision, slot);
         decision.atRest()
                 .ifPresent(rest -> published.publish(request.document(), rest, decision.notice()));
         decision.askAgain().ifPresent(when -> recheck.set(request.document(), when));

@@ -18,6 +18,7 @@ package io.systole.model;
 public record StepNumber(int number, Note note) {
     /// Added to the number if the resource has kept running after a change of its parameters.
     private static final int KEPT = 500_000;
+
     private static final int CHANGE_CHECK = 2_100_000_000;
     private static final int NOTE_UNIT = 1_000_000;
     private static final int ARRIVAL_CHECK = 1_000_000_000;

@@ -23,13 +23,13 @@ record CallerIdentifier(Authenticator signIn, Users users) {
     Optional<User> of(Context context) {
         return switch (Connectors.kind(connection(context).getConnector())) {
             case LOOPBACK -> Optional.of(new User(System.getProperty("user.name"), true));
-            case UNIX_SOCKET -> ofThisHost(peer(connection(context)));
+            case UNIX_SOCKET -> localUser(peer(connection(context)));
             case TLS ->
                     users.find(
                                     Optional.ofNullable(context.cookie(COOKIE)),
                                     Optional.ofNullable(context.header("Authorization")),
                                     context.ip())
-                            .flatMap(known -> ofThisHost(known.name()));
+                            .flatMap(known -> localUser(known.name()));
         };
     }
 
@@ -38,7 +38,7 @@ record CallerIdentifier(Authenticator signIn, Users users) {
         try {
             return switch (Connectors.kind(connection(context).getConnector())) {
                 case LOOPBACK -> true;
-                case UNIX_SOCKET, TLS -> ofThisHost(user.name()).isPresent();
+                case UNIX_SOCKET, TLS -> localUser(user.name()).isPresent();
             };
         } catch (Refusal excluded) {
             return false;
@@ -51,7 +51,7 @@ record CallerIdentifier(Authenticator signIn, Users users) {
     }
 
     /// Looks up the present role of a user of this host. Root may always change the cluster.
-    private Optional<User> ofThisHost(String name) {
+    private Optional<User> localUser(String name) {
         return name.equals(ROOT)
                 ? Optional.of(new User(name, true))
                 : signIn.roleOf(name).map(role -> user(name, role));

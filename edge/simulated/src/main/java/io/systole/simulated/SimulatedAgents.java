@@ -203,7 +203,7 @@ final class SimulatedAgents {
                 && remoteNodes.stream().anyMatch(it -> it.isSame(resource) && !isUp.test(it)))
             return ExitCode.ERROR;
         if (!call.is(Task.START) && running.runsOtherThan(call.guest(), resource, host))
-            return missGuest(call);
+            return exitCodeForOtherGuest(call);
         return switch (call.action()) {
             case Task.START -> {
                 unhealthy.remove(resource);
@@ -241,7 +241,7 @@ final class SimulatedAgents {
     }
 
     /// Returns the exit code if the call's parameters name another guest than the one that runs.
-    private int missGuest(AgentCall call) {
+    private int exitCodeForOtherGuest(AgentCall call) {
         undo(call);
         return switch (call.action()) {
             case Task.STOP -> ExitCode.OK;

@@ -74,7 +74,7 @@ public final class SimulatedHost {
     private int boots;
 
     /// The generation of the host's controller. The results of calls from an earlier generation are dropped.
-    private int callers;
+    private int controllerGeneration;
 
     SimulatedHost(NodeName name, SimulatedTime time, SimulatedAgents agents, Faults faults) {
         this.name = name;
@@ -121,7 +121,7 @@ public final class SimulatedHost {
 
     /// Simulates the loss of the controller that made the calls: the agents finish, but their results are dropped.
     void forgetCallers() {
-        callers++;
+        controllerGeneration++;
         memory.forgetAll();
         queue.clear();
         monitors.clear();
@@ -141,13 +141,14 @@ public final class SimulatedHost {
 
     void call(AgentCall call, Duration delay, Consumer<AgentResult> whenEnded) {
         int boot = boots;
-        int caller = callers;
+        int caller = controllerGeneration;
         if (delay.isZero()) call(call, whenEnded);
         else
             time.after(
                     delay,
                     () -> {
-                        if (on && boots == boot && callers == caller) call(call, whenEnded);
+                        if (on && boots == boot && controllerGeneration == caller)
+                            call(call, whenEnded);
                     });
     }
 
@@ -173,13 +174,13 @@ public final class SimulatedHost {
         agents.begin(call, name());
         stopMonitors(call);
         int boot = boots;
-        int caller = callers;
+        int caller = controllerGeneration;
         Consumer<Supplier<AgentResult>> end =
                 outcome -> {
                     if (boots != boot || !calls.remove(running)) return;
                     endings.remove(running);
                     AgentResult result = outcome.get();
-                    if (callers == caller) whenEnded.accept(result);
+                    if (controllerGeneration == caller) whenEnded.accept(result);
                     var waiting = List.copyOf(queue);
                     queue.clear();
                     waiting.forEach(Runnable::run);

@@ -54,12 +54,12 @@ final class LocalUser {
                     ? UserRole.OPERATOR
                     : UserRole.VIEWER;
         } catch (IOException noDaemon) {
-            return roleByVisibleLists();
+            return roleByVisibleAcls();
         }
     }
 
     /// Derives the role without `systoled`, from the user's groups and the ACLs that the user can see in the CIB.
-    private UserRole roleByVisibleLists() {
+    private UserRole roleByVisibleAcls() {
         try {
             Set<String> groups = HostGroups.of(name);
             // To a user outside the group, Pacemaker's tools answer as if there were no cluster.

@@ -40,12 +40,12 @@ final class GraphContent {
         var content = new GraphContent();
         var synapses = root.children("synapse").toList();
         synapses.forEach(content::nameSteps);
-        content.state(header(root));
-        for (Element synapse : synapses) content.state(content.describe(synapse));
+        content.addStatement(header(root));
+        for (Element synapse : synapses) content.addStatement(content.describe(synapse));
         return content.statements;
     }
 
-    private void state(String statement) {
+    private void addStatement(String statement) {
         statements.merge(statement, 1, Integer::sum);
     }
 

@@ -95,7 +95,7 @@ final class DevCluster {
     }
 
     private void followUp() {
-        while (cluster.isIdle() && (operated.followUp() || work() || balance()))
+        while (cluster.isIdle() && (operated.followUp() || rebootDrainedHost() || balance()))
             cluster.runTo(now());
     }
 
@@ -114,7 +114,7 @@ final class DevCluster {
     /// Reboots the host that a maintenance run has emptied.
     ///
     /// @return whether there was anything to do
-    private boolean work() {
+    private boolean rebootDrainedHost() {
         Optional<NodeName> host =
                 MaintenanceRun.current(cluster.document())
                         .filter(it -> MaintenanceRun.of(cluster.document()).get(it) == WORKING);

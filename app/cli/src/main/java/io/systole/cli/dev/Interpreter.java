@@ -76,7 +76,7 @@ final class Interpreter {
                         .dropWhile("systole"::equals)
                         .map(it -> it.replaceAll("(['\"])(.*?)\\1", "$2"))
                         .toList();
-        if (typed.isEmpty()) return said("");
+        if (typed.isEmpty()) return output("");
         String first = typed.getFirst();
         return switch (first) {
             case "truth" -> new Reply.Output(SimulatedState.of(dev, colors).lines());
@@ -95,12 +95,12 @@ final class Interpreter {
                 var alias =
                         CommandAliases.systoleCommand(first)
                                 .map(it -> CommandAliases.explanation(first, it) + "\n");
-                yield said(alias.orElse("") + answer(CommandAliases.translated(typed)));
+                yield output(alias.orElse("") + answer(CommandAliases.translated(typed)));
             }
         };
     }
 
-    private static Reply said(String text) {
+    private static Reply output(String text) {
         return new Reply.Output(text.lines().toList());
     }
 

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     private final SimulatedCluster cluster;
     private final DevSession.Clock clock;
-    private final ReentrantLock turn = new ReentrantLock(true);
+    private final ReentrantLock lock = new ReentrantLock(true);
 
     /// When the command that drives a maintenance run last renewed its lease, to show that it is alive. This is real time,
     /// because the command runs in another process.
@@ -47,31 +47,31 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
 
     /// Takes the lock for the session. Call it before advancing the time.
     void begin() {
-        turn.lock();
+        lock.lock();
     }
 
     void end() {
-        turn.unlock();
+        lock.unlock();
     }
 
     @Override
     public void pause(Duration real) throws InterruptedException {
-        turn.unlock();
+        lock.unlock();
         try {
             clock.pause(real);
         } finally {
-            turn.lock();
+            lock.lock();
         }
     }
 
     // ---- For the server's threads.
 
     private <T> T withLock(Supplier<T> use) {
-        turn.lock();
+        lock.lock();
         try {
             return use.get();
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 

@@ -27,11 +27,11 @@ final class SimulatedState {
 
     static StatusTable of(DevCluster dev, AnsiColors colors) {
         List<VmRow> vms =
-                dev.cluster().resources().vms().stream().map(name -> machine(dev, name)).toList();
+                dev.cluster().resources().vms().stream().map(name -> vmRow(dev, name)).toList();
         return new StatusTable(dev.view(), HostStatus.of(dev.view()), vms, colors);
     }
 
-    private static VmRow machine(DevCluster dev, String name) {
+    private static VmRow vmRow(DevCluster dev, String name) {
         Optional<NodeName> place = dev.cluster().running().host(name);
         for (SimulatedHost host : dev.cluster().hosts()) {
             for (SimulatedHost.Call call : host.calls()) {
@@ -47,20 +47,20 @@ final class SimulatedState {
                         return new VmRow(name, place, State.MIGRATING, target, Optional.empty());
                     }
                     case Task.START -> {
-                        return still(name, Optional.of(host.name()), State.STARTING);
+                        return stationaryRow(name, Optional.of(host.name()), State.STARTING);
                     }
                     case Task.STOP -> {
                         if (dev.cluster().running().runs(name, host.name()))
-                            return still(name, place, State.STOPPING);
+                            return stationaryRow(name, place, State.STOPPING);
                     }
                     default -> {}
                 }
             }
         }
-        return still(name, place, place.isPresent() ? State.RUNNING : State.DOWN);
+        return stationaryRow(name, place, place.isPresent() ? State.RUNNING : State.DOWN);
     }
 
-    private static VmRow still(String name, Optional<NodeName> host, State state) {
+    private static VmRow stationaryRow(String name, Optional<NodeName> host, State state) {
         return new VmRow(name, host, state, Optional.empty(), Optional.empty());
     }
 }

@@ -45,7 +45,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
         // record it afterwards, so that the host is not refilled during the work.
         boolean isThisHost = own.orElse(Optional.empty()).equals(Optional.of(host));
         Optional<HostWork.Unfinished> refused =
-                note(document ->
+                changeCib(document ->
                         isThisHost
                                 ? MaintenanceRun.awaitingBoot(document, host, boot, cluster.now())
                                 : MaintenanceRun.working(document, host));
@@ -54,7 +54,8 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
         if (unfinished.isPresent() && !(unfinished.get().mayBeReboot() && leavesSoon(boot)))
             return unfinished;
         refused =
-                note(document -> MaintenanceRun.awaitingBoot(document, host, boot, cluster.now()));
+                changeCib(document ->
+                        MaintenanceRun.awaitingBoot(document, host, boot, cluster.now()));
         return refused.isPresent() ? refused : reboot(boot, isThisHost);
     }
 
@@ -88,7 +89,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
                                 .formatted(host, refusal.get().replaceFirst("\\.$", "")));
     }
 
-    private Optional<HostWork.Unfinished> note(UnaryOperator<Element> change) {
+    private Optional<HostWork.Unfinished> changeCib(UnaryOperator<Element> change) {
         return cluster.change(change)
                 .refusal()
                 .flatMap(refusal ->

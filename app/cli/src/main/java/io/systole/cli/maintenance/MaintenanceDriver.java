@@ -92,7 +92,7 @@ final class MaintenanceDriver {
         var follower = execution.watcher();
         try (var _ =
                 new InterruptMessage(
-                        meanwhile(),
+                        continuationMessage(),
                         () ->
                                 workedOn.filter(host ->
                                                 MaintenanceRun.formerBoot(cluster.document(), host)
@@ -118,14 +118,14 @@ final class MaintenanceDriver {
                     planAgain();
                     continue;
                 }
-                Optional<NodeName> host = emptied(cluster.view());
+                Optional<NodeName> host = hostReadyForWork(cluster.view());
                 if (progress instanceof Progress.Done(var sentence) && host.isEmpty()) {
                     execution.print(sentence);
                     return CommandLine.ExitCode.OK;
                 }
                 if (progress instanceof Progress.UnderWay) return timeIsUp();
                 if (!runWork(host.orElseThrow())) return ExitCodes.FAILED;
-                if (follower.until(view -> back(view, host.get()), deadline)
+                if (follower.until(view -> rejoinProgress(view, host.get()), deadline)
                         instanceof Progress.UnderWay) return timeIsUp();
                 undrain(host.get());
             }
@@ -157,7 +157,7 @@ final class MaintenanceDriver {
                         execution.print("That could not be noted in the cluster: " + refusal));
     }
 
-    private String meanwhile() {
+    private String continuationMessage() {
         if (work.reboots())
             return "The cluster refills a host that has rebooted. If other hosts remain: "
                     + work.resumption();
@@ -166,12 +166,12 @@ final class MaintenanceDriver {
     }
 
     private int timeIsUp() {
-        execution.print("Timed out. " + meanwhile());
+        execution.print("Timed out. " + continuationMessage());
         return Failure.TIMEOUT;
     }
 
     /// Returns the host that is drained and ready for its work.
-    private static Optional<NodeName> emptied(ClusterView view) {
+    private static Optional<NodeName> hostReadyForWork(ClusterView view) {
         var run = MaintenanceRun.of(view.document());
         return MaintenanceRun.current(view.document())
                 .filter(host -> run.get(host) == State.WORKING);
@@ -185,14 +185,14 @@ final class MaintenanceDriver {
         Optional<NodeName> needed =
                 current.filter(host ->
                                 view.host(host) instanceof HostState.Empty
-                                        || emptied(view).isPresent())
+                                        || hostReadyForWork(view).isPresent())
                         .filter(host -> !view.shutdown(host).isHarmless());
         if (needed.isPresent())
             return new Progress.MustStayOn(
                     ShutdownText.ofEmpty(needed.get(), view.shutdown(needed.get()))
                             + "\nThen: "
                             + work.resumption());
-        if (emptied(view).isPresent()) return new Progress.Done("");
+        if (hostReadyForWork(view).isPresent()) return new Progress.Done("");
         if (current.isPresent())
             return view.host(current.get()) instanceof HostState.Blocked blocked
                             && !blocked.isWorthWaitingFor()
@@ -208,10 +208,10 @@ final class MaintenanceDriver {
     }
 
     /// Returns whether the host is back in the cluster; after the work it may still be booting.
-    private Progress back(ClusterView view, NodeName host) {
+    private Progress rejoinProgress(ClusterView view, NodeName host) {
         if (MaintenanceRun.of(view.document()).get(host) == State.SKIPPED)
             return new Progress.Done("");
-        if (work.reboots() && emptied(view).filter(host::equals).isPresent()) {
+        if (work.reboots() && hostReadyForWork(view).filter(host::equals).isPresent()) {
             long minutes =
                     MaintenanceText.waited(cluster.snapshot(), host)
                             .map(Duration::toMinutes)
@@ -232,7 +232,7 @@ final class MaintenanceDriver {
 
     /// Undrains the host after its work, unless `systole undrain` has done that already.
     private void undrain(NodeName host) {
-        if (emptied(cluster.view()).filter(host::equals).isEmpty()) return;
+        if (hostReadyForWork(cluster.view()).filter(host::equals).isEmpty()) return;
         cluster.change(document ->
                         LiveReturn.only(
                                 cluster.snapshot().with(document),

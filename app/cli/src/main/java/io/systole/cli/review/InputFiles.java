@@ -84,7 +84,8 @@ final class InputFiles {
         this.mostHeld = mostHeld;
         this.problems = problems;
         this.progress = progress;
-        try (var work = new OrderedExecutor<Read<Head>>(read -> take(read).ifPresent(this::note))) {
+        try (var work =
+                new OrderedExecutor<Read<Head>>(read -> take(read).ifPresent(this::addHead))) {
             for (Path source : sources)
                 new CibFileSearch(limits, _ -> true, found -> work.add(head(source, found)))
                         .leavingInputsCompressed()
@@ -132,7 +133,7 @@ final class InputFiles {
         return read.value();
     }
 
-    private void note(Head head) {
+    private void addHead(Head head) {
         if (head.at().isPresent()) inputs.add(head);
         else others.add(head);
         if (inputs.size() % PROGRESS_INTERVAL == 0)

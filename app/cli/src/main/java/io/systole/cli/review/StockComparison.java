@@ -28,7 +28,7 @@ final class StockComparison implements AutoCloseable {
 
     private final Function<Element, Optional<Element>> stock;
     private final Optional<PacemakerVersion> installed;
-    private final OrderedExecutor<Answer> work = new OrderedExecutor<>(this::note);
+    private final OrderedExecutor<Answer> work = new OrderedExecutor<>(this::tally);
     private final List<ReviewReport.Different> different = new ArrayList<>();
     private final List<String> unanswered = new ArrayList<>();
     private int same;
@@ -80,7 +80,7 @@ final class StockComparison implements AutoCloseable {
                 .toList();
     }
 
-    private void note(Answer answer) {
+    private void tally(Answer answer) {
         if (answer.differences().isEmpty()) unanswered.add(answer.input());
         else if (answer.differences().get().isEmpty()) same++;
         else different.add(new ReviewReport.Different(answer.input(), answer.differences().get()));

@@ -83,13 +83,13 @@ record Timeline(ReviewSentences words, Review review) {
         int x = LEFT;
         for (int number : numbers) {
             int stop = scale.x(at(number).began());
-            if (stop > x) path.append(stay(x, stop, y));
+            if (stop > x) path.append(horizontalLine(x, stop, y));
             x = scale.end(at(number));
         }
-        return thread(
+        return labelledLine(
                 resource,
                 y,
-                path + stay(x, WIDTH, y),
+                path + horizontalLine(x, WIDTH, y),
                 Markup.each(numbers, number -> gap(number, scale, y, y)));
     }
 
@@ -155,11 +155,11 @@ record Timeline(ReviewSentences words, Review review) {
             int before = heights.getOrDefault(List.of(it.host().value(), it.resource()), TOP);
             int after = heights.getOrDefault(List.of(hostAfter(it).value(), it.resource()), TOP);
             parts.add(
-                    thread(
+                    labelledLine(
                             it.resource(),
                             before,
-                            stay(LEFT, scale.x(it.began()), before)
-                                    + stay(scale.end(it), WIDTH, after),
+                            horizontalLine(LEFT, scale.x(it.began()), before)
+                                    + horizontalLine(scale.end(it), WIDTH, after),
                             gap(number, scale, before, after)));
         }
         PastInterruption root =
@@ -209,7 +209,7 @@ record Timeline(ReviewSentences words, Review review) {
                 host);
     }
 
-    private static Markup thread(String resource, int y, String path, Markup gaps) {
+    private static Markup labelledLine(String resource, int y, String path, Markup gaps) {
         String label =
                 resource.length() > LONGEST_LABEL
                         ? resource.substring(0, LONGEST_LABEL - 1) + "…"
@@ -224,7 +224,7 @@ record Timeline(ReviewSentences words, Review review) {
                 gaps);
     }
 
-    private static String stay(int from, int to, int y) {
+    private static String horizontalLine(int from, int to, int y) {
         return "M" + from + " " + y + "H" + to;
     }
 

@@ -112,7 +112,8 @@ public final class Simulate extends Command {
             List<Problem> problems,
             List<OccupiedHost> occupied,
             Answers answers) {
-        boolean onlyAnswers = simulateOptions.asks() && !simulateOptions.isCrmSimulateFormat();
+        boolean onlyAnswers =
+                simulateOptions.hasWhyOption() && !simulateOptions.isCrmSimulateFormat();
         return simulateOptions.output.layout.render(
                 () ->
                         ReportJson.data(

@@ -44,7 +44,7 @@ record SimulateAnswers(SimulateOptions options) {
                         explanation.observation().failedChecks().stream()
                                 .map(FailedCheck::resource));
         var whys =
-                (options.asks() || options.isCrmSimulateFormat()
+                (options.hasWhyOption() || options.isCrmSimulateFormat()
                                 ? options.why.given().stream()
                                 : suspected)
                         .flatMap(resource -> Advisor.of(schedule).why(resource).stream())
@@ -57,7 +57,7 @@ record SimulateAnswers(SimulateOptions options) {
                                 .flatMap(resource -> explanation.choices(resource).stream())
                                 .distinct()
                                 .toList();
-        boolean unasked = !options.asks() && (!options.isCrmSimulateFormat() || isData);
+        boolean unasked = !options.hasWhyOption() && (!options.isCrmSimulateFormat() || isData);
         boolean reported = impact.isPresent() && !isData; // with its reasons, on the first lines
         return new Answers(
                 unasked && !reported
@@ -69,7 +69,8 @@ record SimulateAnswers(SimulateOptions options) {
                         : whys,
                 whyNots,
                 choices,
-                impact.filter(_ -> isData || !options.asks() || options.isCrmSimulateFormat())
+                impact.filter(_ ->
+                                isData || !options.hasWhyOption() || options.isCrmSimulateFormat())
                         .map(it -> AdvisedImpact.of(it, () -> Advisor.of(schedule))),
                 OperatorReasonText.NONE);
     }

@@ -135,7 +135,7 @@ final class SimulateOptions {
     }
 
     /// Returns whether `--why` or `--why-not` is given.
-    boolean asks() {
+    boolean hasWhyOption() {
         return !why.given().isEmpty() || !whyNot.given().isEmpty();
     }
 

@@ -27,43 +27,43 @@ final class DefinitionCopies {
     record Planned(DefinitionVersion version, List<NodeName> lacking, boolean isWritten) {}
 
     private final TargetHosts hosts;
-    private final Map<String, FileHosts> keepers;
+    private final Map<String, FileHosts> fileHosts;
     private final Map<NodeName, Map<Call, Reply>> contents;
     private final Map<NodeName, List<Call>> firstWrites = new LinkedHashMap<>();
     private final Map<NodeName, List<Call>> otherWrites = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
 
     /// @param keepers the hosts of each definition file, by its path
-    DefinitionCopies(TargetHosts hosts, Map<String, FileHosts> keepers) {
+    DefinitionCopies(TargetHosts hosts, Map<String, FileHosts> fileHosts) {
         this.hosts = hosts;
-        this.keepers = keepers;
+        this.fileHosts = fileHosts;
         this.contents =
                 hosts.read(
                         hosts.answering(),
                         host ->
-                                keepers.keySet().stream()
-                                        .filter(it -> keepers(it).hosts().contains(host))
+                                fileHosts.keySet().stream()
+                                        .filter(it -> fileHosts(it).hosts().contains(host))
                                         .map(it -> new Call(Verb.READ_COPY, it))
                                         .toList());
     }
 
-    private FileHosts keepers(String file) {
-        return Objects.requireNonNull(keepers.get(file));
+    private FileHosts fileHosts(String file) {
+        return Objects.requireNonNull(fileHosts.get(file));
     }
 
     boolean isShared(String file) {
-        return keepers(file).isShared();
+        return fileHosts(file).isShared();
     }
 
     boolean isEverywhere(String file, DefinitionCopy copy) {
         return of(file).values().stream().filter(it -> it.digest().equals(copy.digest())).count()
-                == keepers(file).hosts().size();
+                == fileHosts(file).hosts().size();
     }
 
     /// Returns the existing copies of the file, in the order of its hosts.
     SequencedMap<NodeName, DefinitionCopy> of(String file) {
         var copies = new LinkedHashMap<NodeName, DefinitionCopy>();
-        for (NodeName host : keepers(file).hosts())
+        for (NodeName host : fileHosts(file).hosts())
             DefinitionCopy.of(TargetHosts.reply(contents, host, new Call(Verb.READ_COPY, file)))
                     .ifPresent(it -> copies.put(host, it));
         return copies;
@@ -92,7 +92,7 @@ final class DefinitionCopies {
                 known.add(DefinitionCopy.next(old.text(), known.stream()).version().orElseThrow());
         DefinitionCopy next = DefinitionCopy.next(text, known.stream());
         DefinitionVersion version = next.version().orElseThrow();
-        List<NodeName> all = keepers(file).hosts();
+        List<NodeName> all = fileHosts(file).hosts();
         var changed = new ArrayList<NodeName>();
         boolean isWritten = false;
         for (NodeName host : all) {
@@ -116,11 +116,11 @@ final class DefinitionCopies {
                                             ? "; the former file is kept as *.previous"
                                             : ""));
         return new Planned(
-                version, keepers(file).isShared() ? List.of() : hosts.unreachable(), isWritten);
+                version, fileHosts(file).isShared() ? List.of() : hosts.unreachable(), isWritten);
     }
 
     List<String> remarks() {
-        return Stream.concat(remarks.stream(), hosts.leftOut()).toList();
+        return Stream.concat(remarks.stream(), hosts.unreachableWarning()).toList();
     }
 
     /// Writes the copies, first on the VM's host. That host's `systoled` may update the definition at the same time, and also

@@ -156,12 +156,12 @@ final class DefinitionUpdate {
     void carryOut() {
         takeover.saveState(REPEAT);
         copies.write(REPEAT);
-        note();
+        recordInCib();
         takeover.finish(REPEAT);
     }
 
     /// Records the new versions and outdated disks in the CIB, and retries if the change is refused.
-    private void note() {
+    private void recordInCib() {
         for (int attempt = 1; ; attempt++) {
             Element document = hosts.cluster.document();
             Element changed = document;

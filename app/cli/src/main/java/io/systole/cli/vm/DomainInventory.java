@@ -83,7 +83,7 @@ final class DomainInventory {
     }
 
     /// Returns the resource that uses this file as its definition.
-    Optional<String> user(String file) {
+    Optional<String> resourceUsing(String file) {
         return configured.stream()
                 .filter(it -> it.definition().equals(Optional.of(file)))
                 .map(Guest::resource)

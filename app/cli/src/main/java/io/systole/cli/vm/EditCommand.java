@@ -87,7 +87,7 @@ final class EditCommand extends ClusterCommand {
         if (sync.isGiven() && (vms.size() != 1 || from.given().isEmpty()))
             return sync(hosts, vms, copies(hosts, vms));
         ConfiguredVm vm = vms.getFirst();
-        if (sync.isGiven()) return spread(hosts, vm, copies(hosts, vms));
+        if (sync.isGiven()) return distributeNamedCopy(hosts, vm, copies(hosts, vms));
         boolean isOverwritten = VmResources.isOverwritten(hosts.cluster.snapshot(), vm.guest());
         // The resource agent has saved the guest's XML on this host.
         if (isOverwritten && fromGuest.isGiven()) return sync(hosts, vms, copies(hosts, vms));
@@ -120,7 +120,7 @@ final class EditCommand extends ClusterCommand {
         }
         var storage = new StorageLocator(hosts, vms.stream().map(ConfiguredVm::file));
         var keepers = new LinkedHashMap<String, DefinitionCopies.FileHosts>();
-        for (ConfiguredVm vm : vms) keepers.put(vm.file(), storage.keepers(vm.file(), vm.home()));
+        for (ConfiguredVm vm : vms) keepers.put(vm.file(), storage.fileHosts(vm.file(), vm.home()));
         return new DefinitionCopies(hosts, keepers);
     }
 
@@ -194,7 +194,7 @@ final class EditCommand extends ClusterCommand {
 
     /// Distributes the copy that `--from` names. If the guest runs and the copy was edited by hand, the copy is treated as an
     /// edit. Otherwise the disks in the definition would be reverted to the disks of the running guest.
-    private int spread(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies)
+    private int distributeNamedCopy(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies)
             throws InterruptedException {
         var chosen = current(hosts, vm, copies);
         Optional<DefinitionCopy> own =

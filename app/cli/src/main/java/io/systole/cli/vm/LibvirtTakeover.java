@@ -160,7 +160,7 @@ final class LibvirtTakeover {
         for (NodeName host :
                 domain.isRunning()
                         ? List.of(domain.home())
-                        : storage.users(StorageResources.directory(place), domain.home()))
+                        : storage.hostsWithAccess(StorageResources.directory(place), domain.home()))
             saves.add(new Step(host, new Call(Verb.SAVE_STATE, domain.vm(), kept.text())));
         remarks.add(
                 "libvirt keeps the %s of %s local to one host. Systole keeps a copy in %s, and restores it before each start."

@@ -28,7 +28,7 @@ final class StorageLocator {
     private final TargetHosts hosts;
     private final Element document;
     private final StorageResources resources;
-    private final Map<NodeName, Map<Call, Reply>> places;
+    private final Map<NodeName, Map<Call, Reply>> locations;
 
     /// @param sources all paths that will be queried; they are looked up on each online host at once
     StorageLocator(TargetHosts hosts, Stream<String> sources) {
@@ -41,7 +41,7 @@ final class StorageLocator {
                         .distinct()
                         .map(it -> new Call(Verb.LOCATE, it))
                         .toList();
-        this.places = hosts.read(hosts.online(), _ -> calls);
+        this.locations = hosts.read(hosts.online(), _ -> calls);
     }
 
     /// Returns the paths that the other methods query for a definition.
@@ -57,13 +57,13 @@ final class StorageLocator {
 
     StorageResources.OnHost on(NodeName host) {
         return resources.on(path ->
-                PathLocation.of(TargetHosts.reply(places, host, new Call(Verb.LOCATE, path))));
+                PathLocation.of(TargetHosts.reply(locations, host, new Call(Verb.LOCATE, path))));
     }
 
     /// Returns the hosts that can use a path now, the preferred one first.
     ///
     /// @throws Failure if the resource that provides the path runs nowhere
-    List<NodeName> users(String path, NodeName preferred) {
+    List<NodeName> hostsWithAccess(String path, NodeName preferred) {
         Optional<String> resource = on(preferred).resource(path);
         var able = new ArrayList<>(hosts.answering());
         resource.ifPresent(it -> able.retainAll(ActiveOnHost.hosts(document, it)));
@@ -77,8 +77,8 @@ final class StorageLocator {
     }
 
     /// Returns the hosts on which a definition is read and written. For a file on shared storage, this is a single host.
-    DefinitionCopies.FileHosts keepers(String file, NodeName preferred) {
-        List<NodeName> able = users(file, preferred);
+    DefinitionCopies.FileHosts fileHosts(String file, NodeName preferred) {
+        List<NodeName> able = hostsWithAccess(file, preferred);
         boolean isShared = on(preferred).isShared(file);
         return new DefinitionCopies.FileHosts(isShared ? List.of(able.getFirst()) : able, isShared);
     }

@@ -109,7 +109,7 @@ final class TargetHosts {
     }
 
     /// Returns a warning if a host has not answered.
-    Stream<String> leftOut() {
+    Stream<String> unreachableWarning() {
         List<NodeName> others = unreachable();
         return others.isEmpty()
                 ? Stream.empty()

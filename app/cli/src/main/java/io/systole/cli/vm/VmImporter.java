@@ -136,7 +136,7 @@ final class VmImporter {
             throw usage(
                     "%s belongs to the hypervisor. Choose another place with --directory."
                             .formatted(path));
-        domains.user(path)
+        domains.resourceUsing(path)
                 .ifPresent(it -> {
                     throw usage(
                             "%s is the definition of %s. Choose another place with --directory."
@@ -219,7 +219,7 @@ final class VmImporter {
         var storage = new StorageLocator(hosts, candidates.stream().flatMap(this::sources));
         var keepers = new LinkedHashMap<String, DefinitionCopies.FileHosts>();
         for (Candidate vm : candidates)
-            keepers.put(path(vm, storage), storage.keepers(path(vm, storage), vm.home()));
+            keepers.put(path(vm, storage), storage.fileHosts(path(vm, storage), vm.home()));
         var copies = new DefinitionCopies(hosts, keepers);
         var takeover = new LibvirtTakeover(hosts, storage, choices.stateDirectory());
         List<NewVm> vms =

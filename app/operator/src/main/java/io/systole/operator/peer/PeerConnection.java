@@ -20,8 +20,8 @@ import javax.net.ssl.X509TrustManager;
 /// Sends an HTTPS request to the `systoled` of another host. Its certificate is trusted by fingerprint alone, whatever its issuer
 /// and host name.
 public final class PeerConnection {
-    private static final int CONNECTING = (int) Duration.ofSeconds(3).toMillis();
-    private static final int SILENCE = (int) Duration.ofSeconds(30).toMillis();
+    private static final int CONNECT_TIMEOUT = (int) Duration.ofSeconds(3).toMillis();
+    private static final int READ_TIMEOUT = (int) Duration.ofSeconds(30).toMillis();
 
     private PeerConnection() {}
 
@@ -31,8 +31,8 @@ public final class PeerConnection {
         var connection = (HttpsURLConnection) url.openConnection();
         connection.setSSLSocketFactory(trusting(peer).getSocketFactory());
         connection.setHostnameVerifier((_, _) -> true);
-        connection.setConnectTimeout(CONNECTING);
-        connection.setReadTimeout(SILENCE);
+        connection.setConnectTimeout(CONNECT_TIMEOUT);
+        connection.setReadTimeout(READ_TIMEOUT);
         String user = Peer.USER + ":" + password(self, peer);
         connection.setRequestProperty(
                 "Authorization",

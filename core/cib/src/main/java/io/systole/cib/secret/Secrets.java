@@ -37,6 +37,7 @@ public final class Secrets {
 
     /// The names of the parameters that agents declare as private.
     private final Set<String> declared = new HashSet<>();
+
     private final List<Element> documents;
 
     private Secrets(List<Element> documents) {

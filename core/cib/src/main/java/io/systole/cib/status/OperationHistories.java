@@ -26,7 +26,7 @@ public final class OperationHistories {
 
     public OperationHistories(Status status) {
         for (NodeState state : status.nodes()) {
-            for (ResourceHistory history : state.resources()) note(state, history);
+            for (ResourceHistory history : state.resources()) indexResults(state, history);
             state.name()
                     .ifPresent(name ->
                             states.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(state));
@@ -48,7 +48,7 @@ public final class OperationHistories {
         return new OperationHistories(new Status(nodes, List.of()));
     }
 
-    private void note(NodeState state, ResourceHistory history) {
+    private void indexResults(NodeState state, ResourceHistory history) {
         for (HistoryEntry entry : history.entries()) {
             if (entry.task().isMigration()) {
                 var recorded = migrations.computeIfAbsent(history.id(), _ -> new ArrayList<>());

@@ -195,7 +195,7 @@ final class ResourceValidator {
         children.forEach(this::resource);
     }
 
-    private void copies(Setting setting, int most) {
+    private void checkInstanceLimit(Setting setting, int most) {
         if (LenientParser.atLeast(setting.text(), 0) <= most) return;
         problems.warning(
                 setting.at(),
@@ -209,7 +209,7 @@ final class ResourceValidator {
         for (String engine : BundleDefinition.ENGINES) {
             element.child(engine)
                     .flatMap(it -> Setting.of(it, ElementLabel.of(element), "replicas"))
-                    .ifPresent(it -> copies(it, BundleDefinition.MAX_REPLICAS));
+                    .ifPresent(it -> checkInstanceLimit(it, BundleDefinition.MAX_REPLICAS));
         }
         if (BundleDefinition.ENGINES.stream().allMatch(engine -> element.child(engine).isEmpty()))
             problems.ignored(
@@ -280,7 +280,7 @@ final class ResourceValidator {
                             setting.called(name + " policy"),
                             AllowedValues.of("live", "relocate"),
                             IGNORED);
-            case "clone-max" -> copies(setting, CloneDefinition.MAX_INSTANCES);
+            case "clone-max" -> checkInstanceLimit(setting, CloneDefinition.MAX_INSTANCES);
             case "monitor-retries" -> {
                 if (!value.strip().matches("[0-9]"))
                     problems.warning(

@@ -84,26 +84,30 @@ record RuleValidator(ProblemCollector problems) {
 
     private void nodeAttribute(Element element) {
         if (element.attribute("attribute", "").isEmpty())
-            never(element, "the attribute is missing");
+            reportNeverPasses(element, "the attribute is missing");
         String operation = element.attribute("operation", "").toLowerCase(Locale.ROOT);
-        if (operation.isEmpty()) never(element, "the operation is missing", COMPARISONS.advice());
+        if (operation.isEmpty())
+            reportNeverPasses(element, "the operation is missing", COMPARISONS.advice());
         if (!operation.isEmpty())
             problems.oneOf(Severity.ERROR, element, "operation", COMPARISONS, NEVER);
         boolean compares = List.of("eq", "ne", "lt", "lte", "gt", "gte").contains(operation);
         boolean hasValue = element.attribute("value").isPresent();
-        if (compares && !hasValue) never(element, "'%s' needs a value".formatted(operation));
+        if (compares && !hasValue)
+            reportNeverPasses(element, "'%s' needs a value".formatted(operation));
         if (operation.endsWith("defined") && hasValue)
-            never(element, "'%s' takes no value".formatted(operation), "Leave the value out.");
+            reportNeverPasses(
+                    element, "'%s' takes no value".formatted(operation), "Leave the value out.");
         problems.oneOf(Severity.ERROR, element, "type", TYPES, NEVER);
         problems.oneOf(Severity.ERROR, element, "value-source", SOURCES, NEVER);
     }
 
     private void operation(Element element) {
-        if (element.attribute("name", "").isEmpty()) never(element, "the name is missing");
+        if (element.attribute("name", "").isEmpty())
+            reportNeverPasses(element, "the name is missing");
         element.attribute("interval")
                 .filter(text -> Interval.parse(text).isEmpty())
                 .ifPresent(text ->
-                        never(
+                        reportNeverPasses(
                                 element,
                                 "the interval is '%s'".formatted(text),
                                 OperationValidator.INTERVAL_EXAMPLES));
@@ -114,30 +118,32 @@ record RuleValidator(ProblemCollector problems) {
         problems.oneOf(Severity.ERROR, element, "operation", DATE_OPERATIONS, NEVER);
         switch (element.attribute("operation", "in_range").toLowerCase(Locale.ROOT)) {
             case "gt" -> {
-                if (!instant(element, "start")) never(element, "'gt' needs a start");
+                if (!instant(element, "start")) reportNeverPasses(element, "'gt' needs a start");
             }
             case "lt" -> {
-                if (!instant(element, "end")) never(element, "'lt' needs an end");
+                if (!instant(element, "end")) reportNeverPasses(element, "'lt' needs an end");
             }
             case "in_range" -> {
                 boolean hasStart = instant(element, "start");
                 boolean hasEnd = instant(element, "end");
-                if (!hasStart && !hasEnd) never(element, "'in_range' needs a start or an end");
+                if (!hasStart && !hasEnd)
+                    reportNeverPasses(element, "'in_range' needs a start or an end");
                 element.child("duration").ifPresent(this::duration);
             }
             case "date_spec" ->
                     element.child("date_spec")
                             .ifPresentOrElse(
-                                    this::spec, () -> never(element, "it has no <date_spec>"));
+                                    this::spec,
+                                    () -> reportNeverPasses(element, "it has no <date_spec>"));
             default -> {}
         }
     }
 
-    private void never(Element condition, String what) {
-        never(condition, what, "");
+    private void reportNeverPasses(Element condition, String what) {
+        reportNeverPasses(condition, what, "");
     }
 
-    private void never(Element condition, String what, String advice) {
+    private void reportNeverPasses(Element condition, String what, String advice) {
         problems.error(condition, ElementLabel.of(condition) + ": " + what, NEVER, advice);
     }
 
@@ -145,7 +151,7 @@ record RuleValidator(ProblemCollector problems) {
         var text = element.attribute(attribute);
         if (text.isEmpty()) return false;
         if (RuleDateParser.parse(text.get(), Instant.EPOCH).isEmpty())
-            never(
+            reportNeverPasses(
                     element,
                     "the %s is not a date: '%s'".formatted(attribute, text.get()),
                     DATE_EXAMPLES);
@@ -158,7 +164,8 @@ record RuleValidator(ProblemCollector problems) {
             duration.attribute(unit)
                     .filter(text -> LenientParser.integer(text).isEmpty())
                     .ifPresent(text ->
-                            never(duration, "%s is not a number: '%s'".formatted(unit, text)));
+                            reportNeverPasses(
+                                    duration, "%s is not a number: '%s'".formatted(unit, text)));
         }
     }
 
@@ -168,7 +175,7 @@ record RuleValidator(ProblemCollector problems) {
                     if (field.equals("id")
                             || field.equals("moon")
                             || NumberRange.parse(text).isPresent()) return;
-                    never(
+                    reportNeverPasses(
                             spec,
                             "%s is not a range: '%s'".formatted(field, text),
                             "Write 5, 1-5, 9- or -17.");

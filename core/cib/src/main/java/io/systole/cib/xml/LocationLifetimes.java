@@ -32,7 +32,7 @@ final class LocationLifetimes {
         var locations = new ArrayList<Element>();
         for (Element rule : rules) {
             String id = rules.size() == 1 ? location.id() : location.id() + "-" + rule.id();
-            locations.add(bare.with("id", id).adding(limited(rule, lifetimes)));
+            locations.add(bare.with("id", id).adding(withLifetimes(rule, lifetimes)));
         }
         return locations;
     }
@@ -58,7 +58,7 @@ final class LocationLifetimes {
 
     /// Joins the location's rule and the rules of its lifetime by `and`. The result has the score and role of the location's
     /// rule.
-    private static Element limited(Element rule, List<Element> lifetimes) {
+    private static Element withLifetimes(Element rule, List<Element> lifetimes) {
         if (lifetimes.isEmpty()) return rule;
         var all = new ArrayList<Element>();
         all.add(rule);

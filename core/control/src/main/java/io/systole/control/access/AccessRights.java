@@ -42,19 +42,20 @@ public final class AccessRights {
         if (!restrict(document, user)) return UserRole.OPERATOR;
         List<Element> permissions = permissions(document, user, groups);
         boolean seesAll =
-                permissions.stream().noneMatch(it -> isOf(it, "deny"))
-                        && permissions.stream().anyMatch(AccessRights::isAll);
+                permissions.stream().noneMatch(it -> hasKind(it, "deny"))
+                        && permissions.stream().anyMatch(AccessRights::coversWholeCib);
         if (!seesAll) return UserRole.EXCLUDED;
-        boolean mayChangeAll = permissions.stream().anyMatch(it -> isOf(it, "write") && isAll(it));
+        boolean mayChangeAll =
+                permissions.stream().anyMatch(it -> hasKind(it, "write") && coversWholeCib(it));
         return mayChangeAll ? UserRole.OPERATOR : UserRole.VIEWER;
     }
 
-    private static boolean isOf(Element permission, String kind) {
+    private static boolean hasKind(Element permission, String kind) {
         return permission.attribute("kind", "").equals(kind);
     }
 
     /// Returns whether the permission covers the whole CIB.
-    private static boolean isAll(Element permission) {
+    private static boolean coversWholeCib(Element permission) {
         return ALL.contains(permission.attribute("xpath", "").strip())
                 || (permission.attribute("object-type", "").equals("cib")
                         && permission.attribute("attribute").isEmpty());

@@ -81,10 +81,11 @@ final class BalancePlanner {
             return new BalancePlan(List.of(), List.of(hindrance.get()), loads, loads);
         Optional<List<BalanceMove>> quick =
                 mostMoves > 1 && planner.states.size() > LARGE
-                        ? planner.together(mostMoves)
+                        ? planner.planWithOneSimulation(mostMoves)
                         : Optional.empty();
         if (quick.isEmpty()) planner = new BalancePlanner(view, isAutomatic, moved);
-        List<BalanceMove> moves = quick.isPresent() ? quick.get() : planner.oneByOne(mostMoves);
+        List<BalanceMove> moves =
+                quick.isPresent() ? quick.get() : planner.planMoveByMove(mostMoves);
         var notes = new ArrayList<>(planner.notes(moves.isEmpty()));
         MissedPrecheck.warnings(missedPrechecks(view.snapshot(), moves))
                 .forEach(it -> notes.add(it.sentence()));
@@ -136,7 +137,7 @@ final class BalancePlanner {
     }
 
     /// Returns whether moving the primitive could move other resources.
-    private boolean isTied(String primitive) {
+    private boolean mayMoveOthers(String primitive) {
         return !movable(primitive).equals(primitive) || colocated.contains(primitive);
     }
 
@@ -151,7 +152,7 @@ final class BalancePlanner {
 
     /// Returns the best moves, if a single simulation shows that all are possible and that nothing else moves. Each move is
     /// simulated again by itself before it is executed.
-    private Optional<List<BalanceMove>> together(int mostMoves) {
+    private Optional<List<BalanceMove>> planWithOneSimulation(int mostMoves) {
         var moves = new ArrayList<BalanceMove>();
         var targets = new LinkedHashMap<String, NodeName>();
         while (moves.size() < mostMoves) {
@@ -160,7 +161,7 @@ final class BalancePlanner {
             targets.put(best.get().vm().resource(), best.get().target());
             moves.add(accept(best.get(), List.of(best.get()), List.of()));
         }
-        if (moves.isEmpty() || targets.keySet().stream().anyMatch(this::isTied))
+        if (moves.isEmpty() || targets.keySet().stream().anyMatch(this::mayMoveOthers))
             return Optional.empty();
         MoveSimulation simulation = simulate(targets);
         if (!simulation.impact().outages().isEmpty()
@@ -175,7 +176,7 @@ final class BalancePlanner {
                 : Optional.empty();
     }
 
-    private List<BalanceMove> oneByOne(int mostMoves) {
+    private List<BalanceMove> planMoveByMove(int mostMoves) {
         var moves = new ArrayList<BalanceMove>();
         while (moves.size() < mostMoves) {
             Optional<BalanceMove> next = next();
@@ -210,7 +211,7 @@ final class BalancePlanner {
                 .stream()
                 .sorted(
                         Comparator.comparing(
-                                it -> states.size() > LARGE && isTied(it.vm().resource())))
+                                it -> states.size() > LARGE && mayMoveOthers(it.vm().resource())))
                 .filter(this::isWorthSimulating);
     }
 

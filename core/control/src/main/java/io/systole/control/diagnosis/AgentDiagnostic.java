@@ -74,7 +74,7 @@ final class AgentDiagnostic {
                                 NameList.and(vms),
                                 cluster.snapshot().observe().timeout(first, Task.STOP).toSeconds()),
                 "The agent destroys a guest that is still shutting down, and a stop that times out fences the host."
-                        + VmDiagnostic.others(vms),
+                        + VmDiagnostic.noteOnOtherVms(vms),
                 cluster.checked(it -> it.timeout(first, Task.STOP, id, ADVISED_STOP)));
     }
 }

@@ -111,7 +111,7 @@ final class VmDiagnostic {
                     Finding.warning(
                             "%s may not migrate live (allow-migrate is not set)."
                                     .formatted(NameList.and(cold)),
-                            "A drain stops it and starts it elsewhere." + others(cold),
+                            "A drain stops it and starts it elsewhere." + noteOnOtherVms(cold),
                             NextStep.checked(() -> fix)));
     }
 
@@ -169,7 +169,7 @@ final class VmDiagnostic {
                             "Nothing keeps %s on the current host (resource-stickiness is 0)."
                                     .formatted(NameList.and(loose)),
                             "VMs move whenever a host returns, just to even out their number."
-                                    + others(loose),
+                                    + noteOnOtherVms(loose),
                             command(loose, "resource-stickiness", "100")));
     }
 
@@ -187,7 +187,7 @@ final class VmDiagnostic {
                             "on-change=keep has no effect on %s: a changed parameter reboots the VM."
                                     .formatted(NameList.and(ineffective)),
                             "With save_config_on_stop or sync_config_on_stop, checking a new config file would overwrite it."
-                                    + others(ineffective),
+                                    + noteOnOtherVms(ineffective),
                             command(ineffective, "on-change", "restart")));
         List<String> undecided =
                 idsMatching(vm -> setting(vm, "on-change").isEmpty() && !overwritesDefinition(vm));
@@ -197,7 +197,7 @@ final class VmDiagnostic {
                             "Any change of a parameter reboots %s (on-change is not set)."
                                     .formatted(NameList.and(undecided)),
                             "With on-change=keep a VM keeps running if its host finds it with the new parameters; on-change=restart silences this suggestion."
-                                    + others(undecided),
+                                    + noteOnOtherVms(undecided),
                             command(undecided, "on-change", "keep")));
     }
 
@@ -221,7 +221,7 @@ final class VmDiagnostic {
                             "migration-check has no effect on %s."
                                     .formatted(NameList.and(ineffective)),
                             "It needs Pacemaker 2.1.5 or later. Upgrade Pacemaker, or turn the check off."
-                                    + others(ineffective),
+                                    + noteOnOtherVms(ineffective),
                             command(ineffective, "migration-check", "0")));
     }
 
@@ -289,7 +289,7 @@ final class VmDiagnostic {
     }
 
     /// Returns a note that the suggested command covers only the first resource; empty if there is only one.
-    static String others(List<String> resources) {
+    static String noteOnOtherVms(List<String> resources) {
         return resources.size() == 1
                 ? ""
                 : " The command is for %s; the others need the same."

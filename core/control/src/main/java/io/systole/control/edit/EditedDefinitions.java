@@ -23,15 +23,15 @@ public final class EditedDefinitions {
     private EditedDefinitions() {}
 
     /// Records an edit for the configuration history only, without the note that a restart is needed.
-    public static Element recorded(Element document, String vm, Instant now) {
+    public static Element withEditRecorded(Element document, String vm, Instant now) {
         return ResourceSettings.with(
                 document, vm, EDITED, now.truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
     /// Records an edit, with the note that the VM needs a restart.
-    public static Element noted(Element document, String vm, Instant now) {
+    public static Element withRestartNeeded(Element document, String vm, Instant now) {
         return ResourceSettings.with(
-                recorded(document, vm, now), vm, NOTE, Long.toString(now.getEpochSecond()));
+                withEditRecorded(document, vm, now), vm, NOTE, Long.toString(now.getEpochSecond()));
     }
 
     /// Returns `document` with the note that the VM has in `other`.

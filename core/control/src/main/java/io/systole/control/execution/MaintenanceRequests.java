@@ -44,13 +44,15 @@ public final class MaintenanceRequests {
     public Optional<String> run(RunPlan accepted, RunOptions options) {
         return run(
                 accepted.turns().stream().map(RunPlan.Turn::host).toList(),
-                document -> noted(document, accepted, options));
+                document -> withPlanAndOptions(document, accepted, options));
     }
 
     private Optional<String> run(List<NodeName> hosts, UnaryOperator<Element> note) {
         return objection()
                 .or(() ->
-                        change(it -> because(note.apply(MaintenanceRun.begin(it, hosts)), hosts)));
+                        change(it ->
+                                withReasonOnHosts(
+                                        note.apply(MaintenanceRun.begin(it, hosts)), hosts)));
     }
 
     /// Returns why no run can begin; empty if one can.
@@ -60,12 +62,12 @@ public final class MaintenanceRequests {
     }
 
     /// Records the accepted plan and the options of the run in the CIB.
-    private Element noted(Element run, RunPlan accepted, RunOptions options) {
+    private Element withPlanAndOptions(Element run, RunPlan accepted, RunOptions options) {
         return options.in(accepted.acceptedIn(run), cluster.cluster().reports().prechecks());
     }
 
     /// Records the operator's reason for each of the hosts.
-    private Element because(Element document, List<NodeName> hosts) {
+    private Element withReasonOnHosts(Element document, List<NodeName> hosts) {
         Element changed = document;
         if (reason.isPresent())
             for (NodeName host : hosts) changed = Drain.withReason(changed, host, reason.get());
@@ -110,13 +112,14 @@ public final class MaintenanceRequests {
     }
 
     public Optional<String> resume(RunPlan accepted, RunOptions options) {
-        return changeRun(document -> noted(MaintenanceRun.resumed(document), accepted, options));
+        return changeRun(document ->
+                withPlanAndOptions(MaintenanceRun.resumed(document), accepted, options));
     }
 
     private Optional<String> changeRun(UnaryOperator<Element> request) {
         return MaintenanceRun.of(cluster.document()).isEmpty()
                 ? Optional.of(NO_RUN)
-                : change(it -> because(request.apply(it), MaintenanceRun.remaining(it)));
+                : change(it -> withReasonOnHosts(request.apply(it), MaintenanceRun.remaining(it)));
     }
 
     private Optional<String> change(UnaryOperator<Element> request) {

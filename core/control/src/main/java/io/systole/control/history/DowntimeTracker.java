@@ -37,7 +37,7 @@ final class DowntimeTracker {
     private final Map<String, Set<NodeName>> places = new LinkedHashMap<>();
 
     /// The resources and hosts for which the agent lacks the definition. The agent then says "not running" of a guest that runs.
-    private final Set<Place> unseen = new HashSet<>();
+    private final Set<Place> withoutDefinition = new HashSet<>();
 
     void begin(Element document) {
         for (NodeName host : CibValues.hosts(document).keySet())
@@ -68,14 +68,14 @@ final class DowntimeTracker {
         if (operation.is(Task.MIGRATE_TO) && known.isEmpty() && places(resource).isEmpty())
             places(resource).add(host);
         if (operation.is(Task.START)) startsTried.add(resource);
-        if (operation.hasSucceeded()) unseen.remove(new Place(resource, host));
+        if (operation.hasSucceeded()) withoutDefinition.remove(new Place(resource, host));
         if (operation.is(Task.STOP)) {
             if (operation.hasSucceeded()) leave(resource, host, Cause.STOPPED, operation.began());
         } else if (operation.is(Task.MIGRATE_TO)) {
             if (operation.hasSucceeded()) places(resource).add(operation.target());
         } else if (operation.is(Task.MIGRATE_FROM)
                 && operation.entry().exitCode() == ExitCode.NOT_INSTALLED) {
-            unseen.add(new Place(resource, host));
+            withoutDefinition.add(new Place(resource, host));
             places(resource).add(host);
             open.remove(resource);
         } else if (isFoundDead(operation)) leave(resource, host, Cause.CRASHED, operation.began());
@@ -104,7 +104,7 @@ final class DowntimeTracker {
     private boolean isFoundDead(PastOperation operation) {
         return operation.is(Task.MONITOR)
                 && operation.saysStopped()
-                && !unseen.contains(new Place(operation.resource(), operation.host()))
+                && !withoutDefinition.contains(new Place(operation.resource(), operation.host()))
                 && !(operation.entry().note() instanceof StepNumber.Note.ChangeCheck);
     }
 

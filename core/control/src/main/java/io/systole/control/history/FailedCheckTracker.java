@@ -21,21 +21,21 @@ final class FailedCheckTracker {
     private Element configuration;
 
     /// The failed checks that the latest CIB notes in meta-attributes.
-    private List<FailedCheck> noted;
+    private List<FailedCheck> notedFailures;
 
     FailedCheckTracker(Element first) {
         configuration = first.child("configuration").orElse(first);
-        noted = FailedCheckNotes.noted(first);
-        noted.forEach(this::isNew);
+        notedFailures = FailedCheckNotes.noted(first);
+        notedFailures.forEach(this::isNew);
     }
 
     News in(Element document, List<PastOperation> operations) {
-        List<FailedCheck> before = noted;
+        List<FailedCheck> before = notedFailures;
         Element present = document.child("configuration").orElse(document);
-        if (present != configuration) noted = FailedCheckNotes.noted(document);
+        if (present != configuration) notedFailures = FailedCheckNotes.noted(document);
         configuration = present;
         var failed = new ArrayList<FailedCheck>();
-        for (FailedCheck it : noted) if (isNew(it)) failed.add(it);
+        for (FailedCheck it : notedFailures) if (isNew(it)) failed.add(it);
         for (PastOperation it : operations)
             FailedCheck.of(
                             it.resource(),
@@ -45,7 +45,7 @@ final class FailedCheckTracker {
                     .filter(this::isNew)
                     .ifPresent(failed::add);
         var ended = new ArrayList<>(before.stream().map(FailedCheck::resource).toList());
-        noted.forEach(it -> ended.remove(it.resource()));
+        notedFailures.forEach(it -> ended.remove(it.resource()));
         return new News(failed, ended);
     }
 

@@ -57,7 +57,7 @@ public record HostEvent(
                             : fencing.by().isPresent() ? Kind.FENCED : Kind.CONFIRMED_OFF;
             Optional<HostEvent> same =
                     events.stream()
-                            .filter(event -> event.mayBe(fencing))
+                            .filter(event -> event.mayBeSameAs(fencing))
                             .min(Comparator.comparing(event -> event.distance(fencing)));
             var reported =
                     new HostEvent(
@@ -76,7 +76,7 @@ public record HostEvent(
     }
 
     /// Returns whether this event from the CIB may be the same as the fencing that the fencer reports.
-    private boolean mayBe(PastFencing fencing) {
+    private boolean mayBeSameAs(PastFencing fencing) {
         return fencing.worked()
                 && host.isSame(fencing.host().value())
                 && distance(fencing).compareTo(SAME_FENCING) < 0

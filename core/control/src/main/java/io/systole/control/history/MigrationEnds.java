@@ -47,7 +47,7 @@ final class MigrationEnds {
     private final Map<String, Departure> departures = new HashMap<>();
 
     /// The sources and targets of migrations for which only the scheduler can tell what they hold.
-    private final Set<Place> open = new HashSet<>();
+    private final Set<Place> unsettledEnds = new HashSet<>();
 
     /// What each host held before its pending stop. It is saved because the record of the stop overwrites the evidence.
     private final Map<Place, Holds> stopping = new HashMap<>();
@@ -60,17 +60,17 @@ final class MigrationEnds {
         if (operation.is(Task.STOP) && operation.isPending()) stopping.put(here, held);
         else stopping.remove(here);
         if (operation.task().isMigration()) {
-            open.add(new Place(resource, operation.source()));
-            open.add(new Place(resource, operation.target()));
+            unsettledEnds.add(new Place(resource, operation.source()));
+            unsettledEnds.add(new Place(resource, operation.target()));
         }
         if (operation.is(Task.MIGRATE_TO)) departures.put(resource, new Departure(operation));
         if (operation.is(Task.START) || operation.isArrival()) {
             departures.remove(resource);
-            open.remove(here);
+            unsettledEnds.remove(here);
         }
         Departure departure = departures.get(resource);
         if (departure == null) {
-            if (operation.is(Task.STOP) && operation.hasSucceeded()) open.remove(here);
+            if (operation.is(Task.STOP) && operation.hasSucceeded()) unsettledEnds.remove(here);
             return Optional.empty();
         }
         boolean isMonitor = operation.is(Task.MONITOR);
@@ -87,7 +87,7 @@ final class MigrationEnds {
 
     Holds on(NodeName host, String resource, Element document, Instant at) {
         var place = new Place(resource, host);
-        if (stopping.containsKey(place) || !open.contains(place))
+        if (stopping.containsKey(place) || !unsettledEnds.contains(place))
             return stopping.getOrDefault(place, Holds.RESOURCE);
         var departure = Optional.ofNullable(departures.get(resource));
         var target = departure.filter(it -> it.operation.target().equals(host));

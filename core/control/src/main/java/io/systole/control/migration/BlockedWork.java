@@ -66,14 +66,14 @@ final class BlockedWork {
     private boolean isWorthAnAbort(UrgentWork work) {
         return switch (work) {
             case UrgentWork.Fencing _, UrgentWork.Shutdown _, UrgentWork.RepeatedMonitor _ -> true;
-            case UrgentWork.Recovery(var resource) -> !isByOperator(resource);
+            case UrgentWork.Recovery(var resource) -> !isCausedByOperator(resource);
             case UrgentWork.Probes(var resource) -> isProbablyDead(resource);
         };
     }
 
     /// Returns whether a start is due only because of an operator. The resource has just been added or enabled, or it only seems
     /// to be down after a clean-up.
-    private boolean isByOperator(String resource) {
+    private boolean isCausedByOperator(String resource) {
         var histories = OperationHistories.of(now.document());
         return before.observe().primitives().stream()
                 .filter(it -> it.id().equals(resource))

@@ -21,10 +21,10 @@ final class LocalMigrationReports {
     private final List<MigrationReport> deferred = new ArrayList<>();
 
     /// Maps the transition key of a migration to the key under which its error is kept longer; see [RetainedMigrationError].
-    private final Map<String, String> lastingKeys = new HashMap<>();
+    private final Map<String, String> errorKeysByTransitionKey = new HashMap<>();
 
     /// The keys of the errors that must stay published after their history entries are gone.
-    private final Set<String> lasting = new HashSet<>();
+    private final Set<String> validErrorKeys = new HashSet<>();
 
     /// @param writer sets the attribute, and returns whether that has worked
     LocalMigrationReports(Predicate<String> writer) {
@@ -42,17 +42,17 @@ final class LocalMigrationReports {
     void follow(OperationHistories histories, List<RecordedMigration> own) {
         for (RecordedMigration it : own)
             if (it.isDeparture())
-                lastingKeys.put(it.transitionKey(), RetainedMigrationError.key(it));
-        lasting.clear();
-        lasting.addAll(lastingKeys.values());
+                errorKeysByTransitionKey.put(it.transitionKey(), RetainedMigrationError.key(it));
+        validErrorKeys.clear();
+        validErrorKeys.addAll(errorKeysByTransitionKey.values());
         for (String key : published.keySet())
-            if (RetainedMigrationError.isValid(key, histories)) lasting.add(key);
+            if (RetainedMigrationError.isValid(key, histories)) validErrorKeys.add(key);
     }
 
     /// Keeps only the reports with these transition keys, and the retained errors. The attribute follows with the next write.
     void retain(Set<String> keys) {
-        lastingKeys.keySet().retainAll(keys);
-        published.keySet().removeIf(it -> !keys.contains(it) && !lasting.contains(it));
+        errorKeysByTransitionKey.keySet().retainAll(keys);
+        published.keySet().removeIf(it -> !keys.contains(it) && !validErrorKeys.contains(it));
     }
 
     void publish(MigrationReport report) {
@@ -79,7 +79,7 @@ final class LocalMigrationReports {
         all.values().removeIf(MigrationReport.Paused.class::isInstance);
         for (MigrationReport it : news) {
             all.put(it.key(), it);
-            String key = lastingKeys.get(it.key());
+            String key = errorKeysByTransitionKey.get(it.key());
             if (key != null && it instanceof MigrationReport.Failed(_, var error))
                 all.put(key, new MigrationReport.Failed(key, error));
         }

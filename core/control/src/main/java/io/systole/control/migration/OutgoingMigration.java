@@ -53,12 +53,12 @@ final class OutgoingMigration {
     private Duration timeout;
 
     /// A reason that leads to an abort only if nothing changes for some time.
-    private Optional<AbortReason> stall = Optional.empty();
+    private Optional<AbortReason> stallAbortReason = Optional.empty();
 
     private Instant changedAt;
 
     /// A reason to abort without waiting for a stall: a cancellation, or new urgent work.
-    private Optional<AbortReason> demand = Optional.empty();
+    private Optional<AbortReason> urgentAbortReason = Optional.empty();
 
     private Optional<Instant> demandedAt = Optional.empty();
     private Optional<AbortReason> aborted = Optional.empty();
@@ -122,12 +122,12 @@ final class OutgoingMigration {
                 .ifPresent(it -> timeout = it);
         if (!mayAbort) return;
         blocked.update(now);
-        demand =
+        urgentAbortReason =
                 AbortPolicy.isCancelled(migration, now)
                                 && !AbortPolicy.isCancelled(migration, before)
                         ? Optional.of(new AbortReason.Cancelled())
                         : AbortPolicy.reason(blocked.unplanned(), earlier);
-        stall = AbortPolicy.reason(blocked.stalled(), earlier);
+        stallAbortReason = AbortPolicy.reason(blocked.stalled(), earlier);
         changedAt = now.now();
     }
 
@@ -143,7 +143,8 @@ final class OutgoingMigration {
     }
 
     private Optional<AbortReason> reasonToAbort(Optional<Hypervisor.Copying> job, Instant now) {
-        return demand.or(() -> stall.filter(_ -> !now.isBefore(changedAt.plus(USUAL_GAP))))
+        return urgentAbortReason
+                .or(() -> stallAbortReason.filter(_ -> !now.isBefore(changedAt.plus(USUAL_GAP))))
                 .filter(it -> it instanceof AbortReason.Cancelled || !isInGrace(job, now))
                 .or(() -> job.filter(it -> convergence.isHopeless(it, now)).map(this::tooBusy))
                 .or(() -> outOfTime(job, now));

@@ -180,7 +180,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         return turns.stream()
                 .flatMap(turn ->
                         turn.drain().overriddenPins().stream()
-                                .filter(it -> !isAccepted(run, turn, word(it))))
+                                .filter(it -> !isAccepted(run, turn, consentKey(it))))
                 .toList();
     }
 
@@ -188,7 +188,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         return RunOptions.accepted(run, turn.host()).contains(name);
     }
 
-    private static String word(OverriddenPin pin) {
+    private static String consentKey(OverriddenPin pin) {
         return "pin:" + pin.resource();
     }
 
@@ -199,7 +199,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
             var names =
                     Stream.concat(
                             turn.interrupted().map(InstanceName::base),
-                            turn.drain().overriddenPins().stream().map(RunPlan::word));
+                            turn.drain().overriddenPins().stream().map(RunPlan::consentKey));
             changed = RunOptions.accepting(changed, turn.host(), names.toList());
         }
         return changed;

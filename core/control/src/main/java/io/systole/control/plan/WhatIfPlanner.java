@@ -57,7 +57,8 @@ final class WhatIfPlanner {
     private final List<String> objections = new ArrayList<>();
 
     /// The primitives that are not cloned. The report has steps only for these.
-    private final Set<String> single;
+    private final Set<String> unclonedPrimitives;
+
     private final List<PlannedStep> steps = new ArrayList<>();
     private final List<PlannedOutage> outages = new ArrayList<>();
     private Duration now = Duration.ZERO;
@@ -66,7 +67,7 @@ final class WhatIfPlanner {
     WhatIfPlanner(Snapshot before, WhatIf whatIf) {
         this.before = before;
         this.whatIf = whatIf;
-        this.single = before.cib().resources().unclonedPrimitives();
+        this.unclonedPrimitives = before.cib().resources().unclonedPrimitives();
         for (Request request : whatIf.requests()) {
             Optional<String> objection =
                     request.objection(before.document())
@@ -212,7 +213,8 @@ final class WhatIfPlanner {
 
     private void add(Schedule schedule, Snapshot cluster, Set<String> failing) {
         AdvisedImpact impact = impact(schedule, cluster);
-        var transition = PlannedTransition.of(schedule, impact, cluster, now, single, failing);
+        var transition =
+                PlannedTransition.of(schedule, impact, cluster, now, unclonedPrimitives, failing);
         // A failure ends a transition. Steps that had not begun by then are planned again.
         for (PlannedStep step : transition.steps())
             steps.removeIf(old -> !old.fails() && isSame(old.vm(), old.from(), step));

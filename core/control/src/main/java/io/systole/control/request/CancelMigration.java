@@ -94,7 +94,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                     cluster.observe()
                             .abortObstacle(vm, host)
                             .map(Obstacle::reason)
-                            .or(() -> pin(host, plan));
+                            .or(() -> pinObstacle(host, plan));
         }
         return obstacle.map(
                 why -> "The migration of %s can't be cancelled: %s.".formatted(resource, why));
@@ -140,11 +140,11 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         if (migration.isEmpty()) return Optional.of("it is unclear how far it has come");
         var obstacle = AbortPolicy.obstacle(migration.get(), cluster);
         if (obstacle.isPresent()) return obstacle.map(Obstacle::reason);
-        return pin(migration.get().source(), plan);
+        return pinObstacle(migration.get().source(), plan);
     }
 
     /// Returns an obstacle if a pin keeps the cancellation from taking effect.
-    private Optional<String> pin(NodeName source, ChangePlan plan) {
+    private Optional<String> pinObstacle(NodeName source, ChangePlan plan) {
         boolean isCancelled =
                 NameLookup.parts(plan.changed(), resource).stream()
                         .anyMatch(it -> AbortPolicy.isCancelled(it, source, plan.changed()));

@@ -435,7 +435,10 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// Returns why a moved resource would leave its new host as soon as the move's temporary location rule is removed.
     static Optional<String> whyNotStaying(Snapshot arrived, String resource, NodeName host) {
-        return away(arrived.with(MigrationRule.end(arrived.document(), resource)), resource, host)
+        return reasonsAgainst(
+                        arrived.with(MigrationRule.end(arrived.document(), resource)),
+                        resource,
+                        host)
                 .map(answer ->
                         "It would move back immediately: "
                                 + String.join(
@@ -449,7 +452,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     private static Optional<String> whyNotThere(Snapshot cluster, String resource, NodeName host) {
-        return away(cluster, resource, host)
+        return reasonsAgainst(cluster, resource, host)
                 .map(answer ->
                         WhyText.render(
                                         Answers.whyNot(
@@ -459,7 +462,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// Returns the reasons if the resource would not run on the host.
-    private static Optional<AdvisedAnswer<WhyNot>> away(
+    private static Optional<AdvisedAnswer<WhyNot>> reasonsAgainst(
             Snapshot cluster, String resource, NodeName host) {
         return Advisor.of(cluster.schedule())
                 .whyNot(NameLookup.parts(cluster.document(), resource).getFirst(), host)

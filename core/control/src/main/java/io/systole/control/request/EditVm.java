@@ -47,8 +47,8 @@ public record EditVm(
             noted =
                     DefinitionNotes.of(noted, vm)
                             .withPendingEdits(pendingEdits.stream())
-                            .in(EditedDefinitions.noted(noted, vm, cluster.now()), vm);
-        else noted = EditedDefinitions.recorded(noted, vm, cluster.now());
+                            .in(EditedDefinitions.withRestartNeeded(noted, vm, cluster.now()), vm);
+        else noted = EditedDefinitions.withEditRecorded(noted, vm, cluster.now());
         return writer.withStorage(writer.resized(noted, vm, definition), vm, storage);
     }
 

@@ -41,10 +41,14 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
     public List<String> notes(ChangePlan plan) {
         Element before = plan.before().document();
         Set<String> left =
-                ties(ReferenceRemover.removed(before, vm))
+                constraintsAndTags(ReferenceRemover.removed(before, vm))
                         .map(Element::id)
                         .collect(Collectors.toSet());
-        List<String> gone = ties(before).map(Element::id).filter(it -> !left.contains(it)).toList();
+        List<String> gone =
+                constraintsAndTags(before)
+                        .map(Element::id)
+                        .filter(it -> !left.contains(it))
+                        .toList();
         var hosts = ActiveOnHost.hosts(before, vm);
         var notes = new ArrayList<String>();
         notes.add(
@@ -68,7 +72,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
                 .toList();
     }
 
-    private static Stream<Element> ties(Element document) {
+    private static Stream<Element> constraintsAndTags(Element document) {
         return Stream.of("constraints", "tags").flatMap(it -> CibValues.entries(document, it));
     }
 

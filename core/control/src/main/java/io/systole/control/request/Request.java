@@ -155,7 +155,7 @@ public sealed interface Request
         public Optional<String> refusal(ChangePlan plan) {
             return isPartly
                     ? Optional.empty()
-                    : DrainForecast.obstacles(plan, hosts).map(this::withWayOut);
+                    : DrainForecast.obstacles(plan, hosts).map(this::withPartlyHint);
         }
 
         @Override
@@ -169,7 +169,7 @@ public sealed interface Request
             return objection(document).filter(_ -> !isForced);
         }
 
-        private String withWayOut(String refusal) {
+        private String withPartlyHint(String refusal) {
             return "%s\nTo move the other VMs anyway: %s --partly".formatted(refusal, command());
         }
 
@@ -181,7 +181,7 @@ public sealed interface Request
             if (stays.isEmpty() || !plan.impact().doubts().isEmpty() || own.isEmpty())
                 return refusal;
             String brief =
-                    withWayOut(
+                    withPartlyHint(
                             "%s can NOT be emptied: %s %s there."
                                     .formatted(
                                             NameList.and(
@@ -347,11 +347,11 @@ public sealed interface Request
             if (!isOver) return new Progress.UnderWay("");
             return new Progress.Done(
                     hosts.stream()
-                            .map(host -> machines(view.document(), host))
+                            .map(host -> readyMessage(view.document(), host))
                             .collect(Collectors.joining("\n")));
         }
 
-        private static String machines(Element document, NodeName host) {
+        private static String readyMessage(Element document, NodeName host) {
             var there =
                     NameLookup.movable(document).stream()
                             .filter(Drain.movableOn(document, host)::contains)

@@ -36,7 +36,7 @@ final class PastPlan {
     private final Histories histories;
     private final Map<String, InterruptionAssessment> down;
     private final Map<String, InterruptionAssessment> unfinished;
-    private @Nullable Decision made;
+    private @Nullable Decision pacemakerDecision;
     private @Nullable Decision underContinuity;
 
     PastPlan(SavedInput first) {
@@ -63,10 +63,10 @@ final class PastPlan {
             SavedInput next, Histories itsHistories, Map<String, InterruptionAssessment> downThen) {
         var begun = downThen.values().stream().map(InterruptionAssessment::input).toList();
         var rest = new HashMap<>(unfinished);
-        if (made != null && begun.contains(input.name()))
-            for (Outage outage : made.impact().outages())
+        if (pacemakerDecision != null && begun.contains(input.name()))
+            for (Outage outage : pacemakerDecision.impact().outages())
                 if (!downThen.containsKey(outage.resource()))
-                    rest.put(outage.resource(), assessment(made, outage));
+                    rest.put(outage.resource(), assessment(pacemakerDecision, outage));
         rest.entrySet()
                 .removeIf(it ->
                         downThen.containsKey(it.getKey())
@@ -82,7 +82,7 @@ final class PastPlan {
     Optional<InterruptionAssessment> assessment(String resource) {
         return underOwnPolicy()
                 .flatMap(it -> assessment(it, resource))
-                .or(() -> assessment(made(), resource));
+                .or(() -> assessment(pacemakerDecision(), resource));
     }
 
     private Optional<InterruptionAssessment> assessment(Decision plan, String resource) {
@@ -98,7 +98,7 @@ final class PastPlan {
     }
 
     private Optional<Decision> underOwnPolicy() {
-        var original = made().schedule().input();
+        var original = pacemakerDecision().schedule().input();
         if (underContinuity == null
                 && Scheduler.policyOf(original.cib(), input.at())
                         .equals(Optional.of(Policy.CONTINUITY))) {
@@ -109,13 +109,14 @@ final class PastPlan {
                                     Policy.CONTINUITY,
                                     original.isLive())
                             .schedule();
-            underContinuity = new Decision(schedule, schedule.impact(), made().trial());
+            underContinuity =
+                    new Decision(schedule, schedule.impact(), pacemakerDecision().trial());
         }
         return Optional.ofNullable(underContinuity);
     }
 
     Optional<NodeName> migrationTarget(String resource) {
-        return made().impact().live().stream()
+        return pacemakerDecision().impact().live().stream()
                 .filter(it -> it.resource().equals(resource))
                 .findFirst()
                 .map(ResourceImpact.Live::to);
@@ -144,7 +145,7 @@ final class PastPlan {
     }
 
     private boolean has(String resource, Task task, NodeName host) {
-        return made().schedule().graph().steps().stream()
+        return pacemakerDecision().schedule().graph().steps().stream()
                 .anyMatch(step ->
                         step.operation().equals(task)
                                 && step.resource()
@@ -164,7 +165,7 @@ final class PastPlan {
     }
 
     /// Whether the input names `continuity`, and that policy has nothing to do.
-    boolean restsUnderOwnPolicy() {
+    boolean isIdleUnderOwnPolicy() {
         return underOwnPolicy().filter(it -> !it.schedule().graph().hasWork()).isPresent();
     }
 
@@ -190,7 +191,7 @@ final class PastPlan {
         return new InterruptionAssessment(
                 kind(outage, origin),
                 origin,
-                made().trial().of(outage.resource(), origin),
+                pacemakerDecision().trial().of(outage.resource(), origin),
                 input.name(),
                 because);
     }
@@ -226,12 +227,12 @@ final class PastPlan {
     }
 
     private Explanation explanation() {
-        return made().schedule().explanation();
+        return pacemakerDecision().schedule().explanation();
     }
 
     /// Returns the decision by Pacemaker's rules.
-    private Decision made() {
-        if (made == null) {
+    private Decision pacemakerDecision() {
+        if (pacemakerDecision == null) {
             boolean isMasked =
                     input.document()
                             .children("configuration")
@@ -244,12 +245,12 @@ final class PastPlan {
                                     Policy.PACEMAKER,
                                     !isMasked)
                             .schedule();
-            made =
+            pacemakerDecision =
                     new Decision(
                             schedule,
                             schedule.impact(),
                             new ContinuitySimulation(schedule.input()));
         }
-        return made;
+        return pacemakerDecision;
     }
 }

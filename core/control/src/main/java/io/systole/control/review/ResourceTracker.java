@@ -182,7 +182,7 @@ final class ResourceTracker {
         InterruptionAssessment assessment =
                 isOnlyProbed(step, host) ? planned.get().unavoidable() : planned.get();
         if (stop.isEmpty() || step.isAfterGap() || wasDownBefore(assessment))
-            return new Down(sincePlan(step.plan(), host, assessment).confirmed(), false);
+            return new Down(plannedInterruption(step.plan(), host, assessment).confirmed(), false);
         return new Down(
                 new PastInterruption(
                         resource,
@@ -224,11 +224,11 @@ final class ResourceTracker {
 
     private Optional<PastInterruption> planned(PastPlan plan, NodeName host) {
         return plan.assessment(resource)
-                .filter(_ -> !plan.restsUnderOwnPolicy())
-                .map(it -> sincePlan(plan, host, it));
+                .filter(_ -> !plan.isIdleUnderOwnPolicy())
+                .map(it -> plannedInterruption(plan, host, it));
     }
 
-    private PastInterruption sincePlan(
+    private PastInterruption plannedInterruption(
             PastPlan plan, NodeName host, InterruptionAssessment assessment) {
         return new PastInterruption(
                 resource,

@@ -76,7 +76,7 @@ final class HostLosses {
                         .toList();
         return online.stream()
                 .map(host ->
-                        evident(host)
+                        withoutSimulation(host)
                                 .orElseGet(() ->
                                         simulated.contains(host)
                                                 ? simulate(host)
@@ -112,7 +112,7 @@ final class HostLosses {
     }
 
     /// Returns the outcome if it is known without a simulation: no other host, no quorum, no fencing or too little memory.
-    private Optional<HostLoss> evident(NodeName host) {
+    private Optional<HostLoss> withoutSimulation(NodeName host) {
         if (online.size() == 1 && !on(host).isEmpty())
             return Optional.of(new HostLoss.StayDown(host, on(host)));
         Votes left = votes.without(List.of(host));

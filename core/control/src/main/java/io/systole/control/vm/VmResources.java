@@ -116,7 +116,7 @@ public final class VmResources {
                 && !options.getFirst().matches("|.*(postcopy|--p2p|--copy-storage).*"))
             parameters.put("migrate_options", options.getFirst());
         // With a placement strategy, no host can run a VM that needs what the hosts don't declare.
-        if (kind == Kind.LIBVIRT && isCounted())
+        if (kind == Kind.LIBVIRT && usesUtilization())
             for (String name : AUTOSET)
                 if (!utilizationNames().contains(name))
                     parameters.put("autoset_utilization_" + name, "false");
@@ -131,7 +131,7 @@ public final class VmResources {
     }
 
     /// Returns whether the cluster uses utilization: a placement strategy is set, or a host declares a capacity.
-    private boolean isCounted() {
+    private boolean usesUtilization() {
         return !cluster.observe().option("placement-strategy").orElse("default").equals("default")
                 || capacities().findAny().isPresent();
     }
@@ -144,7 +144,7 @@ public final class VmResources {
     }
 
     private List<String> utilizationNames() {
-        return isCounted() ? capacities().distinct().toList() : List.of("cpu", "hv_memory");
+        return usesUtilization() ? capacities().distinct().toList() : List.of("cpu", "hv_memory");
     }
 
     private static Optional<String> utilization(String name, Definition definition) {

@@ -52,12 +52,12 @@ public final class ForcedMigrations {
 
     /// Returns the CIB in which these problems are overridden.
     public static Element overriding(Snapshot cluster, List<MigrationProblem> problems) {
-        return noted(
+        return withForcedVms(
                 cluster,
                 problems.stream().map(MigrationProblem::resource).collect(Collectors.toSet()));
     }
 
-    public static Element noted(Snapshot cluster, Collection<String> vms) {
+    public static Element withForcedVms(Snapshot cluster, Collection<String> vms) {
         Element document = cluster.document();
         for (PrimitiveState vm : cluster.observe().primitives())
             if (vms.contains(vm.id()))

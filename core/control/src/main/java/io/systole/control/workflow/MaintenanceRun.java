@@ -95,7 +95,7 @@ public final class MaintenanceRun {
 
     public static Element remarked(Element document, NodeName host, Remark remark) {
         return of(document).containsKey(host)
-                ? noting(document, host, it -> it.with(remark.toString(), ""))
+                ? changingHostState(document, host, it -> it.with(remark.toString(), ""))
                 : document;
     }
 
@@ -120,7 +120,7 @@ public final class MaintenanceRun {
     public static Element awaitingBoot(
             Element document, NodeName host, String presentBoot, Instant now) {
         if (of(document).get(host) != State.WORKING) return document;
-        return noting(
+        return changingHostState(
                 working(document, host),
                 host,
                 it -> it.with(BOOT, presentBoot).with(SINCE, Long.toString(now.getEpochSecond())));
@@ -184,7 +184,8 @@ public final class MaintenanceRun {
         return RunHostState.of(document, host).flatMap(it -> it.value(word));
     }
 
-    static Element noting(Element document, NodeName host, UnaryOperator<RunHostState> change) {
+    static Element changingHostState(
+            Element document, NodeName host, UnaryOperator<RunHostState> change) {
         return RunHostState.of(document, host)
                 .map(it -> change.apply(it).in(document, host))
                 .orElse(document);
@@ -210,7 +211,8 @@ public final class MaintenanceRun {
         Element changed = document;
         for (NodeName host : CibValues.hosts(document).keySet()) {
             var others = new ArrayList<>(ran(document, host));
-            if (others.remove(resource)) changed = noting(changed, host, it -> it.withRan(others));
+            if (others.remove(resource))
+                changed = changingHostState(changed, host, it -> it.withRan(others));
         }
         return changed;
     }
@@ -221,7 +223,7 @@ public final class MaintenanceRun {
                         word.equals(Remark.ABORTED.toString())
                                 ? state != State.DONE
                                 : RunOptions.WORDS.contains(word) && !state.isOver();
-        return noting(document, host, it -> it.with(state).keeping(isKept));
+        return changingHostState(document, host, it -> it.with(state).keeping(isKept));
     }
 
     private static Element replacing(Element document, State old, State state) {
@@ -323,11 +325,12 @@ public final class MaintenanceRun {
         String unaccepted = String.join(",", RunOptions.unaccepted(cluster, host, drained));
         return unaccepted.isEmpty()
                 ? with(drained, host, State.DRAINING)
-                : noting(paused(cluster.document()), host, it -> it.with(UNACCEPTED, unaccepted));
+                : changingHostState(
+                        paused(cluster.document()), host, it -> it.with(UNACCEPTED, unaccepted));
     }
 
     private static Element emptied(Snapshot cluster, NodeName host) {
-        return noting(
+        return changingHostState(
                 with(cluster.document(), host, State.WORKING),
                 host,
                 it -> RunOptions.emptied(it, cluster.reports().prechecks().boot(host)));
@@ -348,7 +351,7 @@ public final class MaintenanceRun {
             for (String resource : ran)
                 if (!there.contains(resource))
                     changed = TemporaryRule.added(changed, resource, host, view.now());
-            changed = noting(changed, host, it -> it.withRan(List.of()));
+            changed = changingHostState(changed, host, it -> it.withRan(List.of()));
         }
         return CibValues.hasSameConfiguration(document, changed)
                 ? Optional.empty()

@@ -123,7 +123,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
         Element changed = adding(document, TOLERATED, pausedFor(document));
         for (NodeName host : MaintenanceRun.remaining(document))
             changed =
-                    MaintenanceRun.noting(
+                    MaintenanceRun.changingHostState(
                             changed, host, it -> it.keeping(word -> !word.equals(UNHEALTHY)));
         return changed;
     }
@@ -135,7 +135,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
                         ",", Stream.concat(list(document, word).stream(), vms.stream()).toList());
         Element changed = document;
         for (NodeName host : MaintenanceRun.remaining(document))
-            changed = MaintenanceRun.noting(changed, host, it -> it.with(word, all));
+            changed = MaintenanceRun.changingHostState(changed, host, it -> it.with(word, all));
         return changed;
     }
 
@@ -149,7 +149,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
     public static Element forced(Element document) {
         Element changed = document;
         for (NodeName host : MaintenanceRun.remaining(document))
-            changed = MaintenanceRun.noting(changed, host, it -> it.with(FORCED, ""));
+            changed = MaintenanceRun.changingHostState(changed, host, it -> it.with(FORCED, ""));
         return changed;
     }
 
@@ -160,7 +160,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
 
     public static Element accepting(Element document, NodeName host, List<String> names) {
         var all = Stream.concat(accepted(document, host).stream(), names.stream()).distinct();
-        return MaintenanceRun.noting(
+        return MaintenanceRun.changingHostState(
                 document, host, it -> it.with(ACCEPTED, String.join(",", all.toList())));
     }
 

@@ -41,7 +41,8 @@ public sealed interface LeftoverRemoval {
                 || copy.domain().isSent()
                 || related.stream().anyMatch(it -> it.domain().isSent()))
             return new MigrationUnderWay();
-        List<XenDomainReport> guests = related.stream().filter(it -> it.answers(copy)).toList();
+        List<XenDomainReport> guests =
+                related.stream().filter(it -> it.isGuestSeenAfter(copy)).toList();
         if (guests.isEmpty()) return new Unanswered();
         for (XenDomainReport guest : guests) {
             if (guest.domain().state() != XenDomain.State.RUNNING)

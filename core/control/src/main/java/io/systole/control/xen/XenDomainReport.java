@@ -21,7 +21,7 @@ public record XenDomainReport(
     }
 
     /// Returns whether this report is about the guest of that copy, and is newer than the copy.
-    boolean answers(XenDomainReport copy) {
+    boolean isGuestSeenAfter(XenDomainReport copy) {
         return copy.isCopyOf(domain) && copy.marks.stream().anyMatch(marks::contains);
     }
 }

@@ -122,7 +122,7 @@ public final class XenProblems {
         if (domain.state() != XenDomain.State.PAUSED
                 || domain.isSent()
                 || all.stream().anyMatch(it -> it.isCopyOf(domain))
-                || !cluster.restsOn(vm, guest.host())) return Optional.empty();
+                || !cluster.isIdleOnlyOn(vm, guest.host())) return Optional.empty();
         return Optional.of(
                 new LeftoverDomain(
                         vm,

@@ -76,7 +76,7 @@ public final class XenResources {
     }
 
     /// Returns whether the resource is active on this host alone, with no operation under way.
-    boolean restsOn(String resource, NodeName host) {
+    boolean isIdleOnlyOn(String resource, NodeName host) {
         Element document = snapshot.document();
         List<NodeName> hosts = ActiveOnHost.hosts(document, resource);
         return hosts.size() == 1

@@ -33,7 +33,7 @@ final class InstanceAssigner {
             if (placed >= total) {
                 builder.banFromAllNodes(instance, Cause.INSTANCE, "collective_limit_reached");
             } else if (!builder.isInAssignment(instance)) {
-                prepare(instance, parent, limits);
+                banFromUnavailableNodes(instance, parent, limits);
                 var node = context.assign(instance, Optional.empty(), AssignmentMode.FINAL);
                 if (node.isPresent()) {
                     builder.scores(parent).incrementCounter(node.get());
@@ -106,7 +106,7 @@ final class InstanceAssigner {
         boolean kept = false;
         for (int reserved = 0; reserved < budget; reserved++) {
             if (builder.isInAssignment(instance)) break;
-            prepare(instance, parent, limits);
+            banFromUnavailableNodes(instance, parent, limits);
             var node = context.assign(instance, Optional.of(current), AssignmentMode.TENTATIVE);
             node.ifPresent(builder.scores(parent)::incrementCounter);
             if (node.isPresent() && node.get() == current) {
@@ -126,7 +126,7 @@ final class InstanceAssigner {
     }
 
     /// Bans an instance from nodes that can't take it or are full.
-    private void prepare(Resource instance, Resource parent, Limits limits) {
+    private void banFromUnavailableNodes(Resource instance, Resource parent, Limits limits) {
         NodeScores scores = builder.scores(instance);
         NodeScores allowed = builder.scores(parent);
         for (Node node : scores.nodes()) {

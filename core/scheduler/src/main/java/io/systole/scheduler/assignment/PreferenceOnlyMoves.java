@@ -44,7 +44,7 @@ final class PreferenceOnlyMoves {
         if (!applies
                 || activity.active().contains(best)
                 || activity.failed()
-                || !isSingle(primitive)
+                || !isOutsideClonesAndBundles(primitive)
                 || mayRelocate(primitive)) return best;
         Set<Primitive> together = withFollowers(primitive);
         NodeScores scores = builder.scores(primitive);
@@ -186,7 +186,7 @@ final class PreferenceOnlyMoves {
     }
 
     private boolean mustKeepRunning(Primitive service, Node node) {
-        return isSingle(service)
+        return isOutsideClonesAndBundles(service)
                 && !service.isMigratable()
                 && !service.isFenceDevice()
                 && !service.isConnection()
@@ -205,7 +205,7 @@ final class PreferenceOnlyMoves {
     }
 
     /// Whether the primitive belongs to no clone and no bundle.
-    private static boolean isSingle(Primitive primitive) {
+    private static boolean isOutsideClonesAndBundles(Primitive primitive) {
         return !(primitive.top() instanceof Clone) && !primitive.isBundled();
     }
 

@@ -26,7 +26,7 @@ public final class ConstraintIndex {
     record Link(String id, Resource first, Resource then) {}
 
     private final Constraints constraints;
-    private final Map<Resource, List<Link>> byThen = new HashMap<>();
+    private final Map<Resource, List<Link>> mandatoryByThen = new HashMap<>();
 
     private final Map<Resource, List<Link>> othersByThen = new HashMap<>();
     private final Map<String, ConstraintDefinition> definitions = new HashMap<>();
@@ -56,7 +56,9 @@ public final class ConstraintIndex {
     }
 
     private void link(String id, Resource first, Resource then) {
-        byThen.computeIfAbsent(then, _ -> new ArrayList<>()).add(new Link(id, first, then));
+        mandatoryByThen
+                .computeIfAbsent(then, _ -> new ArrayList<>())
+                .add(new Link(id, first, then));
     }
 
     /// Returns the mandatory orderings that require `first` to run while `then` runs.
@@ -64,7 +66,7 @@ public final class ConstraintIndex {
         var links = new ArrayList<Link>();
         var firsts = first.lineage();
         for (Resource end : then.lineage())
-            for (Link link : byThen.getOrDefault(end, List.of()))
+            for (Link link : mandatoryByThen.getOrDefault(end, List.of()))
                 if (firsts.contains(link.first)) links.add(link);
         return links;
     }
@@ -89,7 +91,7 @@ public final class ConstraintIndex {
     public Set<Primitive> dependencies(Primitive then) {
         var firsts = new LinkedHashSet<Primitive>();
         for (Resource end : then.lineage())
-            for (Link link : byThen.getOrDefault(end, List.of()))
+            for (Link link : mandatoryByThen.getOrDefault(end, List.of()))
                 link.first.forEachPrimitive(firsts::add);
         return firsts;
     }
@@ -124,7 +126,7 @@ public final class ConstraintIndex {
 
     /// Returns the id of an ordering of any kind between the two, preferring a mandatory one.
     public Optional<String> anyOrdering(Resource first, Resource then) {
-        return Stream.of(byThen, othersByThen)
+        return Stream.of(mandatoryByThen, othersByThen)
                 .flatMap(links ->
                         then.lineage().stream()
                                 .flatMap(end -> links.getOrDefault(end, List.of()).stream()))

@@ -60,7 +60,7 @@ public record Cause(Reason reason, List<Cause> because) {
         var links =
                 causes.stream().filter(Cause::isLink).map(it -> words.apply(it.reason)).toList();
         for (Cause cause : withoutMootScores(causes))
-            for (Cause part : cause.isOnlyPoints() ? cause.because : List.of(cause)) {
+            for (Cause part : cause.onlyRepeatsScore() ? cause.because : List.of(cause)) {
                 List<NodeName> banned = part.bannedAlike(causes);
                 // One constraint that bans several nodes is explained once, for the first of them.
                 if (part.reason instanceof Reason.Banned ban && banned.size() > 1)
@@ -115,7 +115,7 @@ public record Cause(Reason reason, List<Cause> because) {
 
     /// Whether this cause only reports a score that comes from a request or a failed migration. Then the request or migration is
     /// shown instead of the score.
-    private boolean isOnlyPoints() {
+    private boolean onlyRepeatsScore() {
         boolean isScore =
                 reason instanceof Reason.Banned
                         || reason instanceof Reason.Outweighed

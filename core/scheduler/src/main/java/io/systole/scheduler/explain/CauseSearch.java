@@ -348,7 +348,7 @@ final class CauseSearch {
                             || outcome.isStuck()
                             || (!outcome.healthy() && assignment.node(primitive).isPresent());
             // If the resource has no node, placement() has already explained that.
-            for (Cause other : others(primitive, isUnexplained))
+            for (Cause other : responsibleResource(primitive, isUnexplained))
                 if (isUnexplained
                         || outcome.healthy()
                         || !(other.reason() instanceof Reason.Follows it
@@ -454,7 +454,7 @@ final class CauseSearch {
     /// Returns a cause that names another resource as responsible for the outcome; empty if there is no such resource.
     ///
     /// @param isUnexplained whether to search more widely, beyond the resources named in the reasons of this resource's actions
-    private List<Cause> others(Primitive primitive, boolean isUnexplained) {
+    private List<Cause> responsibleResource(Primitive primitive, boolean isUnexplained) {
         var suspects = decided.analysis.possibleCauses(primitive, isUnexplained);
         var here = new ArrayList<>(situation.of(primitive).active());
         assignment.node(primitive).ifPresent(here::add);

@@ -20,12 +20,12 @@ record RoomCauses(DecidedPlan decided) {
                         .toList();
         if (!undeclared.isEmpty()) return new Reason.NoCapacity(node.name(), undeclared).asLeaf();
         var why = new ArrayList<>(newcomers(resource, node));
-        for (Reason.Shortage it : shortages) written(node, it).ifPresent(why::add);
+        for (Reason.Shortage it : shortages) capacitySetByAgent(node, it).ifPresent(why::add);
         return new Reason.NoRoom(resource.plainName(), node.name(), shortages).causedBy(why);
     }
 
     /// Returns a cause if an agent has set the node's capacity, and even the empty node would be too small by that value.
-    private Optional<Cause> written(Node node, Reason.Shortage shortage) {
+    private Optional<Cause> capacitySetByAgent(Node node, Reason.Shortage shortage) {
         String name = shortage.what();
         int capacity = Utilization.read(node.utilization()).of(name);
         if (capacity >= shortage.needed()) return Optional.empty();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record BannedStarts(Situation situation) {
     /// Returns the bans for the VMs that run nowhere. These bans apply from the first planning round.
     List<Holds.Ban> standing() {
-        return concerned()
+        return vmsWithStartBans()
                 .filter(vm ->
                         situation.of(vm).active().stream()
                                 .allMatch(it ->
@@ -29,10 +29,11 @@ record BannedStarts(Situation situation) {
 
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var starts = new BannedStarts(review.situation());
-        return found.withBans(starts.concerned().flatMap(vm -> starts.bans(vm, review)).toList());
+        return found.withBans(
+                starts.vmsWithStartBans().flatMap(vm -> starts.bans(vm, review)).toList());
     }
 
-    private Stream<Primitive> concerned() {
+    private Stream<Primitive> vmsWithStartBans() {
         return situation.inventory().all().stream()
                 .filter(it ->
                         it instanceof Primitive && !situation.of(it).unfit().startBans().isEmpty())

@@ -99,11 +99,11 @@ final class EvacuationBeforeRecovery {
                 && activity.requiredNode().isEmpty()
                 && assignment.node(vm).equals(Optional.of(activity.active().getFirst()))
                 && assignment.holds().of(vm).isEmpty()
-                && !isBound(vm);
+                && !cannotMoveAlone(vm);
     }
 
     /// Whether the VM has a mandatory colocation other than one with a clone, so that it can't move alone.
-    private boolean isBound(Primitive vm) {
+    private boolean cannotMoveAlone(Primitive vm) {
         for (Colocation colocation : running.colocations(vm)) {
             boolean withClone =
                     colocation.dependent() == vm && colocation.primary() instanceof Clone;

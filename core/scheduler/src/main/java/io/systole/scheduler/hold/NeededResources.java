@@ -80,7 +80,7 @@ final class NeededResources {
             }
             for (Node node : nodes)
                 for (var minimum : needs.minimumOrderingsOf(user))
-                    for (Resource lost : lostOf(minimum))
+                    for (Resource lost : toHoldForMinimum(minimum))
                         lost.forEachPrimitive(part -> hold(part, user, node));
         }
         return List.copyOf(found.values());
@@ -157,7 +157,7 @@ final class NeededResources {
 
     /// Returns the resources to hold so that the ordering's minimum stays up. Returns none if more than the minimum run after the
     /// plan, because they can then move one after another.
-    private List<Resource> lostOf(Ordering.AtLeast ordering) {
+    private List<Resource> toHoldForMinimum(Ordering.AtLeast ordering) {
         var leaving = new ArrayList<Resource>();
         int lacking = ordering.minimum();
         for (var first : ordering.firsts()) {
@@ -214,20 +214,21 @@ final class NeededResources {
     }
 
     /// Whether the resource has failed, or has to stop for the recovery of a dependency.
-    private boolean runsOnFailed(Primitive resource, Set<Primitive> seen) {
+    private boolean mustStopForRecovery(Primitive resource, Set<Primitive> seen) {
         if (situation.of(resource).failed()) return true;
         if (!seen.add(resource)) return false;
         Node node = review.running().node(resource);
         return needs.of(resource).stream()
                 .filter(need -> need.kind() == Need.Kind.ORDERING)
                 .flatMap(need -> lostOn(node, need).stream())
-                .anyMatch(it -> situation.of(it).active().contains(node) && runsOnFailed(it, seen));
+                .anyMatch(it ->
+                        situation.of(it).active().contains(node) && mustStopForRecovery(it, seen));
     }
 
     /// Holds a needed resource. If an earlier round's hold was not enough, the new hold also exempts the resource from orderings.
     private void hold(Primitive needed, Primitive user, Node node) {
         if (!review.running().isHealthy(needed) || review.running().mustStop(needed)) return;
-        if (runsOnFailed(needed, new HashSet<>())) return;
+        if (mustStopForRecovery(needed, new HashSet<>())) return;
         boolean isHeld = review.holds().holdOf(needed).isPresent();
 
         var strength = isHeld ? Strength.KEEP_RUNNING : Strength.KEEP_NODE;

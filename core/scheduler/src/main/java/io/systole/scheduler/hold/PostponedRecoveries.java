@@ -48,9 +48,9 @@ public final class PostponedRecoveries {
                     if (takesAway(other, user, move.to(), needs, restarts)) postponed.add(other);
         for (PlannedAction action : plan.actions())
             if (action.resource().orElse(null) instanceof Primitive user
-                    && showsThatItStays(action, user, plan, situation))
+                    && showsThatUserCannotStop(action, user, plan, situation))
                 for (PlannedAction other : plan.chosen())
-                    if (isOrderedBeneath(other, user, needs)
+                    if (takesDownDependency(other, user, needs)
                             && other.node()
                                     .filter(it -> action.isOn(it) || mayRunOn(it, user, situation))
                                     .isPresent()
@@ -60,7 +60,7 @@ public final class PostponedRecoveries {
     }
 
     /// Whether the action shows that `user` can't stop now: it is an impossible stop, or a probe while the location is in doubt.
-    private static boolean showsThatItStays(
+    private static boolean showsThatUserCannotStop(
             PlannedAction action, Primitive user, ActionPlan plan, Situation situation) {
         var activity = situation.of(user);
         boolean stays =
@@ -81,7 +81,7 @@ public final class PostponedRecoveries {
     }
 
     /// Whether the action stops or demotes a resource that `user` needs by an ordering.
-    private static boolean isOrderedBeneath(PlannedAction action, Primitive user, Needs needs) {
+    private static boolean takesDownDependency(PlannedAction action, Primitive user, Needs needs) {
         return takesDown(action)
                 && needs.of(user).stream()
                         .filter(need -> need.kind() == Need.Kind.ORDERING && !need.whenPromoted())

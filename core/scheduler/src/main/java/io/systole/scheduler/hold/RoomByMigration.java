@@ -75,7 +75,7 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
             var third = nodeFor(other, target);
             if (third.isEmpty()
                     || (!review.running().isHealthy(resource)
-                            && isBound(other, target, third.get()))) continue;
+                            && wouldMoveBack(other, target, third.get()))) continue;
             nodes.relocate(other, third.get());
             nodes.relocate(resource, target);
             return List.of(
@@ -103,7 +103,7 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
     }
 
     /// Whether the resource is pinned to its node, or would move back by its scores.
-    private boolean isBound(Primitive other, Node home, Node third) {
+    private boolean wouldMoveBack(Primitive other, Node home, Node third) {
         var scores = review.assignment().scores(other);
         long stickiness = Math.max(0, other.options().stickiness());
         return scores.of(home).isInfinity()

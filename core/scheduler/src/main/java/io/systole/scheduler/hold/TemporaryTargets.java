@@ -15,7 +15,8 @@ record TemporaryTargets(PlanReview review, AvailableNodes nodes) {
         var plan = review.analysis().plan();
         if (!(plan.moves().get(resource.index()) instanceof MoveKind.Live move) || move.resumed())
             return Optional.empty();
-        if (resource.parent().isPresent() || isBound(resource)) return Optional.empty();
+        if (resource.parent().isPresent() || hasMandatoryColocation(resource))
+            return Optional.empty();
         for (Node node : review.assignment().preferredNodes(resource)) {
             if (node == move.from() || node == move.to() || !nodes.isOpen(resource, node)) continue;
             return Optional.of(
@@ -25,7 +26,7 @@ record TemporaryTargets(PlanReview review, AvailableNodes nodes) {
         return Optional.empty();
     }
 
-    private boolean isBound(Primitive resource) {
+    private boolean hasMandatoryColocation(Primitive resource) {
         for (Colocation colocation : review.running().colocations(resource))
             if (colocation.score().isInfinity()) return true;
         return false;

@@ -137,7 +137,7 @@ final class BundleBuilder {
                             .node(name)
                             .orElseGet(() ->
                                     inventoryBuilder
-                                            .nodeRegister()
+                                            .nodeRegistry()
                                             .add(
                                                     name,
                                                     name,

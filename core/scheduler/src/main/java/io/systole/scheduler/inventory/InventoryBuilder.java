@@ -252,7 +252,7 @@ public final class InventoryBuilder {
         if (made < asked) copyLimits.add(new CopyLimit(resource, asked, made));
     }
 
-    NodeRegistry nodeRegister() {
+    NodeRegistry nodeRegistry() {
         return nodes;
     }
 

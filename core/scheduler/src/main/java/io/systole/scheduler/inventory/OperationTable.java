@@ -170,7 +170,8 @@ final class OperationTable {
             case Task.FORGET_HISTORY -> table.put("on-fail", "ignore");
             case Task.DEMOTE -> {
                 if (wanted == null) {
-                    monitorsOfPromoted(resource).ifPresent(onFail -> table.put("on-fail", onFail));
+                    onFailOfPromotedMonitor(resource)
+                            .ifPresent(onFail -> table.put("on-fail", onFail));
                 } else if (isAnyOf(wanted, "demote")) {
                     table.remove("on-fail");
                 }
@@ -201,7 +202,7 @@ final class OperationTable {
 
     /// A failed demotion is handled like a failure of the *last* monitor of the promoted role that sets `on-fail` (a
     /// quirk of Pacemaker).
-    private static Optional<String> monitorsOfPromoted(Resource resource) {
+    private static Optional<String> onFailOfPromotedMonitor(Resource resource) {
         if (!(resource instanceof Primitive primitive)) return Optional.empty();
         Optional<String> last = Optional.empty();
         for (OperationDefinition operation : primitive.operations()) {

@@ -110,24 +110,24 @@ final class EvidenceRules {
     private Optional<MigrationConclusion> unseen() {
         boolean applies =
                 (attempt.isDeparture()
-                                ? hasLostArrival()
+                                ? hasErasedArrivalFailure()
                                 : REFUSALS.contains(attempt.entry().exitCode()))
                         && target.isReachable()
                         && !target.says(ProbeAnswer.RUNS)
                         && !source.says(ProbeAnswer.RUNS);
         if (!applies) return Optional.empty();
         List<Node> toProbe = ends().filter(it -> it.says(ProbeAnswer.OPEN)).map(End::node).toList();
-        return in(NOT_HERE, HERE, Gap.SIGHT_OF_TARGET, toProbe);
+        return conclude(NOT_HERE, HERE, Gap.SIGHT_OF_TARGET, toProbe);
     }
 
     /// Whether the guest has left the source, and the entry of the failed `migrate_from` is gone. Only the count of failed
     /// migrations, noted in the step number of the target's probe, still shows the failure. `migrate_from` can't be repeated
     /// without the source. A clean-up erases the note, too.
-    private boolean hasLostArrival() {
+    private boolean hasErasedArrivalFailure() {
         return source.report().lacksStop()
                 && !source.isReachable()
                 && resource.agent().isLibvirtOrXen()
-                && target.report().hasLostFailure()
+                && target.report().hasErasedFailure()
                 && reports.stream().allMatch(NodeReport::hasNeverSeenIt);
     }
 
@@ -143,7 +143,7 @@ final class EvidenceRules {
                         && !target.report().hasStopped()
                         && reports.stream().noneMatch(it -> it.answer() == ProbeAnswer.RUNS);
         if (!applies) return Optional.empty();
-        return in(HERE, HERE, Gap.ARRIVAL, List.of());
+        return conclude(HERE, HERE, Gap.ARRIVAL, List.of());
     }
 
     /// Row 4 of the table. Requests new probes of both hosts, at intervals that grow with the time since `migrate_to` ended.
@@ -158,7 +158,7 @@ final class EvidenceRules {
         boolean isDue = inventory.now().getEpochSecond() - pause >= answered;
         if (!isDue && answered <= inventory.now().plus(Duration.ofDays(1)).getEpochSecond())
             inventory.changes().at(Instant.ofEpochSecond(answered + pause));
-        return in(
+        return conclude(
                 HERE,
                 NOT_HERE,
                 Gap.END_OF_COPY,
@@ -170,7 +170,7 @@ final class EvidenceRules {
         if (source.isReachable()
                 || source.report().answer() == ProbeAnswer.ABSENT
                 || suspectCopy().isEmpty()) return Optional.empty();
-        return in(
+        return conclude(
                 source.reach() == NodeReachability.LOST ? HERE : NOT_HERE,
                 LEFTOVER,
                 Gap.NONE,
@@ -188,9 +188,9 @@ final class EvidenceRules {
         if (!applies) return Optional.empty();
         if (attempt.isDenied() && !target.mayHaveIt()) {
             if (EarlyFailure.isReported(attempt.entry())) return Optional.empty();
-            if (awaitsReport()) return in(HERE, NOT_HERE, Gap.ANSWER, List.of());
+            if (awaitsReport()) return conclude(HERE, NOT_HERE, Gap.ANSWER, List.of());
         }
-        return in(HERE, target.mayHaveIt() ? LEFTOVER : NOT_HERE, Gap.NONE, List.of())
+        return conclude(HERE, target.mayHaveIt() ? LEFTOVER : NOT_HERE, Gap.NONE, List.of())
                 .map(MigrationConclusion::damaged);
     }
 
@@ -223,7 +223,7 @@ final class EvidenceRules {
         return Stream.of(source, target);
     }
 
-    private Optional<MigrationConclusion> in(
+    private Optional<MigrationConclusion> conclude(
             Place atSource, Place atTarget, Gap gap, List<Node> toProbe) {
         Map<Node, Place> places = new LinkedHashMap<>();
         places.put(source.node(), atSource);

@@ -115,7 +115,7 @@ final class NodeReport {
     }
 
     /// Whether the node was probed because a migration to it had failed, but has no record of that failure.
-    boolean hasLostFailure() {
+    boolean hasErasedFailure() {
         return entries.stream().noneMatch(it -> isArrival(it) && isLater(it))
                 && entries.stream()
                         .anyMatch(

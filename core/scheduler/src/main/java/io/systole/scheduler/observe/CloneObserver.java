@@ -49,7 +49,7 @@ final class CloneObserver {
             show(instance);
         } else if (!running.isAny()) {
             if (!instance.isRemoved()) stopped.add(instance.id());
-        } else if (isRemarkable(instance) || !running.isFull()) {
+        } else if (isRemovedUnmanagedOrFailed(instance) || !running.isFull()) {
             show(instance);
         } else {
             var active = situation.of(instance).active().stream().distinct().toList();
@@ -69,12 +69,12 @@ final class CloneObserver {
         return situation.of(instance).pending().isPresent();
     }
 
-    private boolean isRemarkable(Resource instance) {
+    private boolean isRemovedUnmanagedOrFailed(Resource instance) {
         var activity = situation.of(instance);
         return instance.isRemoved()
                 || !activity.managed()
                 || activity.failed()
-                || instance.children().stream().anyMatch(this::isRemarkable);
+                || instance.children().stream().anyMatch(this::isRemovedUnmanagedOrFailed);
     }
 
     private boolean isLost(Node node) {

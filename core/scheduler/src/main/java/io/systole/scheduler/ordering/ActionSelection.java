@@ -78,14 +78,14 @@ public final class ActionSelection {
                 if (relation.isTaken()
                         && first.is(Task.STOP)
                         && !reachable.get(first.id())
-                        && !isOnlyHeldUp(first, action)) relation.waive();
+                        && !waitsForBlockedStop(first, action)) relation.waive();
             }
         }
     }
 
     /// Whether both actions are stops on a node that shuts down, and `stop` belongs to a managed resource. Then the node is
     /// reachable, and `stop` is missing only because it waits for a blocked stop.
-    private boolean isOnlyHeldUp(Action stop, Action then) {
+    private boolean waitsForBlockedStop(Action stop, Action then) {
         return then.is(Task.STOP)
                 && stop.node().equals(then.node())
                 && stop.node().filter(node -> assignment.of(node).shuttingDown()).isPresent()

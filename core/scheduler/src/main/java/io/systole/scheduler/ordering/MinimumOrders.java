@@ -84,7 +84,7 @@ final class MinimumOrders {
             ConstraintOrders.addGate(
                     orders.draft(),
                     ordering,
-                    ordering.firsts().stream().map(this::weakestPart).toList(),
+                    ordering.firsts().stream().map(this::unplacedMemberOrSelf).toList(),
                     waiting);
         for (Event dependant : waiting)
             for (Event first : ordering.firsts()) orders.awaitEnd(first, dependant);
@@ -100,7 +100,7 @@ final class MinimumOrders {
 
     /// Returns the event to wait for. For a group with a member that has no node, that is this member's event, because the group
     /// can count as started without the member.
-    private Event weakestPart(Event first) {
+    private Event unplacedMemberOrSelf(Event first) {
         if (!(first.resource() instanceof Group) || !first.comesUp()) return first;
         return first.parts().stream()
                 .filter(it -> assignment.location(it.resource()).isEmpty())

@@ -30,7 +30,7 @@ final class OrderFlagRules {
     }
 
     /// Flags with an effect of their own, in the order in which they are applied.
-    private static final OrderFlag[] SEQUENCE = {
+    private static final OrderFlag[] APPLICATION_ORDER = {
         OrderFlag.PULLS_THEN,
         OrderFlag.RESTART_PAIR,
         OrderFlag.PULLS_FIRST,
@@ -124,7 +124,7 @@ final class OrderFlagRules {
                 relation.replace(OrderFlag.PULLS_THEN_ON_NODE, OrderFlag.PULLS_THEN);
                 node = first.node();
             }
-            for (OrderFlag flag : SEQUENCE) if (relation.has(flag)) applyFlag(flag);
+            for (OrderFlag flag : APPLICATION_ORDER) if (relation.has(flag)) applyFlag(flag);
             checkBlockedStop();
             return new Change(firstChanged, thenChanged);
         }

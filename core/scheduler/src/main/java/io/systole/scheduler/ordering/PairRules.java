@@ -35,7 +35,7 @@ final class PairRules {
             }
             case PULLS_PROMOTED -> pullsPromoted(first, then);
             case GATE -> {
-                if (then.isRunnable() && !seen.runnable() && !survives(then, first)) {
+                if (then.isRunnable() && !seen.runnable() && !isProtectedByHold(then, first)) {
                     block(then, first);
                     if (then.isMigratable()) forbidLiveMove(then, first);
                 }
@@ -114,13 +114,13 @@ final class PairRules {
     /// resources, but its unfinished migration is completed.
     private void require(Action action, Action because) {
         boolean touches = action.is(Task.STOP) || action.is(Task.START);
-        if (touches && survives(action, because)) return;
+        if (touches && isProtectedByHold(action, because)) return;
         action.require();
         suggestReason(action, ActionReason.Effect.REQUIRED, because);
     }
 
     /// Whether a hold keeps the action's resource running, so that `because`, an action of another resource, has no effect.
-    private boolean survives(Action action, Action because) {
+    private boolean isProtectedByHold(Action action, Action because) {
         return !action.isOfSameResourceAs(because)
                 && action.resource().filter(assignment.holds()::keepsRunning).isPresent();
     }
@@ -131,7 +131,7 @@ final class PairRules {
     }
 
     private void forbidLiveMove(Action action, Action because) {
-        if (survives(action, because)) return;
+        if (isProtectedByHold(action, because)) return;
         action.setMigratable(false);
         suggestReason(action, ActionReason.Effect.NOT_LIVE, because);
     }

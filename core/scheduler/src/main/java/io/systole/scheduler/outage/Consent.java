@@ -21,11 +21,11 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         if (cause.kind().isForced()) return Justification.FORCED;
         if (cause.kind().isRequested()) return Justification.CONSENTED;
         if (isByShutdown(cause)) return Justification.CONSENTED;
-        if (cause.kind().isNeedless()) return Justification.UNASKED;
+        if (cause.kind().canKeepRunningWithoutDependency()) return Justification.UNASKED;
         boolean consented =
                 cause.isOwn()
-                        ? mayBeStopped(resource) && !isStoppedForRunning(resource, cause)
-                        : mayFollow(resource, cause);
+                        ? mayBeStopped(resource) && !staysDownWhileDependencyRuns(resource, cause)
+                        : mayStopForDependency(resource, cause);
         return consented ? Justification.CONSENTED : Justification.UNASKED;
     }
 
@@ -45,7 +45,7 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
     }
 
     /// Whether the resource would be stopped with no node to go to, while a dependency that can migrate keeps running.
-    private boolean isStoppedForRunning(Primitive resource, Cause cause) {
+    private boolean staysDownWhileDependencyRuns(Primitive resource, Cause cause) {
         boolean goesNowhere =
                 cause.kind() == InterruptionCause.REARRANGED
                         || cause.kind() == InterruptionCause.NO_PLACE;
@@ -56,7 +56,7 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
     }
 
     /// Whether there is consent to interrupt the resource because of its dependency, the next link in the cause's chain.
-    private boolean mayFollow(Primitive resource, Cause cause) {
+    private boolean mayStopForDependency(Primitive resource, Cause cause) {
         Primitive next = cause.chain().get(1);
         boolean isSet =
                 (resource.meta("on-drain").isPresent() && mayBeStopped(resource))

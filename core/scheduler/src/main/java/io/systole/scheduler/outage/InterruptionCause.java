@@ -49,7 +49,7 @@ public enum InterruptionCause {
 
     /// Whether the interruption is needless: a dependency can't start, or not yet, but the resource could keep running on its
     /// node without it.
-    boolean isNeedless() {
+    boolean canKeepRunningWithoutDependency() {
         return this == TARGET_UNSERVED || this == RUNS_WITHOUT || this == IN_DOUBT;
     }
 

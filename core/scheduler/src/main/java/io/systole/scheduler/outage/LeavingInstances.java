@@ -24,12 +24,12 @@ record LeavingInstances(Situation situation, Assignment assignment, PlanEffects 
         Map<Primitive, Interruption> found = new LinkedHashMap<>();
         for (Interruption interruption : interruptions)
             if (leaves(interruption)) found.put(interruption.resource(), interruption);
-        while (found.keySet().removeAll(needed(found, interruptions))) {}
+        while (found.keySet().removeAll(causingOtherInterruptions(found, interruptions))) {}
         return new LinkedHashSet<>(found.keySet());
     }
 
     /// Instances that interrupt another resource by leaving, or that leave because of such an instance.
-    private static Set<Primitive> needed(
+    private static Set<Primitive> causingOtherInterruptions(
             Map<Primitive, Interruption> found, List<Interruption> interruptions) {
         var needed = new LinkedHashSet<Primitive>();
         for (Interruption interruption : interruptions)

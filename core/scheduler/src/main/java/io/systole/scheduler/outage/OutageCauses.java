@@ -61,10 +61,12 @@ final class OutageCauses {
         var found = new ArrayList<Primitive>();
         Cause cause = traced.get(resource);
         if (cause != null && !cause.isOwn()) found.add(cause.chain().get(1));
-        found.addAll(named(resource));
+        found.addAll(namedInActionReasons(resource));
         if (widely) {
             var seen = new HashSet<PlannedAction>();
-            steps(resource).flatMap(step -> impossible(step, resource, seen)).forEach(found::add);
+            steps(resource)
+                    .flatMap(step -> ownersOfImpossibleInputs(step, resource, seen))
+                    .forEach(found::add);
             found.addAll(index.dependencies(resource));
         }
         return found.stream().distinct();
@@ -209,7 +211,7 @@ final class OutageCauses {
         var itself = own.of(resource).map(kind -> new Cause(kind, chain));
         boolean couldLeave = own.couldLeave(resource);
         if (itself.isPresent() && !couldLeave) return itself;
-        var next = new ArrayList<>(named(resource));
+        var next = new ArrayList<>(namedInActionReasons(resource));
         if (!couldLeave && cantStart(resource))
             for (Primitive first : index.dependencies(resource))
                 if (isDown(first)
@@ -257,7 +259,7 @@ final class OutageCauses {
     // ---- From actions to primitives.
 
     /// Returns the primitives that the plan names as the reason for the resource's stop, start, demotion or promotion.
-    private List<Primitive> named(Primitive resource) {
+    private List<Primitive> namedInActionReasons(Primitive resource) {
         var seen = new HashSet<PlannedAction>();
         var culprits = steps(resource).flatMap(step -> plan.culprit(step).stream());
         return culprits.flatMap(it -> primitivesBehind(it, seen)).toList();
@@ -273,14 +275,14 @@ final class OutageCauses {
                         .orElseGet(() -> inputs(action).flatMap(it -> primitivesBehind(it, seen))));
     }
 
-    private Stream<Primitive> impossible(
+    private Stream<Primitive> ownersOfImpossibleInputs(
             PlannedAction action, Primitive asking, Set<PlannedAction> seen) {
         if (plan.isRunnable(action) || !seen.add(action)) return Stream.empty();
         if (action.primitive().filter(it -> it != asking).isPresent())
             return action.primitive().stream();
         var whole = action.resource().filter(it -> !asking.lineage().contains(it)).stream();
         return Stream.concat(
-                inputs(action).flatMap(it -> impossible(it, asking, seen)),
+                inputs(action).flatMap(it -> ownersOfImpossibleInputs(it, asking, seen)),
                 whole.flatMap(this::parts));
     }
 

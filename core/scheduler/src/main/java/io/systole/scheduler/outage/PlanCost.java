@@ -63,7 +63,8 @@ public final class PlanCost {
         var found = new ArrayList<Loss>();
         var stopped = new HashSet<Primitive>();
         for (Interruption it : analysis.interruptions())
-            if (isHealthy(it) && stopped.add(it.resource())) found.add(lossOf(it, analysis));
+            if (interruptsHealthyResource(it) && stopped.add(it.resource()))
+                found.add(lossOf(it, analysis));
         for (Resource resource : analysis.situation().inventory().all())
             if (resource instanceof Primitive it
                     && staysDown(it, analysis)
@@ -81,7 +82,7 @@ public final class PlanCost {
         return resource.isVm() || resource.isMigratable();
     }
 
-    private static boolean isHealthy(Interruption interruption) {
+    private static boolean interruptsHealthyResource(Interruption interruption) {
         var cause = interruption.cause();
         return !cause.isOwn() || !cause.kind().isForced();
     }

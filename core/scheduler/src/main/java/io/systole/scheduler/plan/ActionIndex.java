@@ -97,7 +97,7 @@ final class ActionIndex {
     }
 
     /// Assigns the node to the matching actions that have no node yet. Then returns all matching actions on it, oldest first.
-    List<Action> adopting(Node node, TaskName task, long intervalMillis) {
+    List<Action> assignAndFindOn(Node node, TaskName task, long intervalMillis) {
         var slot = slot(task, intervalMillis);
         if (slot == null) return List.of();
         slot.adopt(node);

@@ -97,7 +97,7 @@ public final class PlanDraft {
         long millis = interval.millis();
         var known =
                 node.isPresent()
-                        ? actionIndex.adopting(node.get(), task, millis)
+                        ? actionIndex.assignAndFindOn(node.get(), task, millis)
                         : actionIndex.of(task, millis);
         Action found =
                 known.isEmpty()
@@ -280,7 +280,7 @@ public final class PlanDraft {
     /// Returns the non-recurring actions for this task on this node, oldest first. Before that, the node is assigned to the
     /// matching actions that have no node.
     public List<Action> assignAndFindOn(Resource resource, TaskName task, Node node) {
-        return actionIndex(resource).adopting(node, task, 0);
+        return actionIndex(resource).assignAndFindOn(node, task, 0);
     }
 
     /// Returns the non-recurring actions for this task, oldest first.

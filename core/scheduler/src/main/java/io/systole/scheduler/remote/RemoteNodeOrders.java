@@ -62,7 +62,7 @@ public final class RemoteNodeOrders {
         planning.markLost(List.copyOf(remotes.demands.values()));
     }
 
-    private void demand(Node node, FencingReason reason) {
+    private void requestFencing(Node node, FencingReason reason) {
         demands.putIfAbsent(node, new RecoveryNeed.FencingWanted(node, reason, false));
     }
 
@@ -134,7 +134,7 @@ public final class RemoteNodeOrders {
                         && assignment.nextRole(connection) != Role.STOPPED;
         if (isOpenedAgain) afterConnection(action, connection);
         else
-            demand(
+            requestFencing(
                     action.node().orElseThrow(),
                     FencingReason.OfNode.ACTIVE_BEHIND_CLOSED_CONNECTION);
     }
@@ -172,13 +172,14 @@ public final class RemoteNodeOrders {
                     afterConnection(action, connection);
                 }
             }
-            case FAILED -> demand(node, FencingReason.OfNode.ACTIVE_BEHIND_FAILED_CONNECTION);
+            case FAILED ->
+                    requestFencing(node, FencingReason.OfNode.ACTIVE_BEHIND_FAILED_CONNECTION);
         }
     }
 
     private void other(Action action, Node node, Primitive connection, RemoteState state) {
         if (state == RemoteState.FAILED && action.is(Task.MONITOR)) {
-            demand(node, FencingReason.OfNode.UNKNOWN_BEHIND_FAILED_CONNECTION);
+            requestFencing(node, FencingReason.OfNode.UNKNOWN_BEHIND_FAILED_CONNECTION);
         }
         boolean ends = state == RemoteState.STOPPED && situation.of(connection).isActive();
         if (ends) beforeConnectionEnds(action, connection, OrderFlag.GATE);

@@ -28,8 +28,10 @@ import org.jspecify.annotations.Nullable;
 final class ActivityBuilder {
     final Resource resource;
     final List<Node> active = new ArrayList<>(0);
+
     /// The nodes with a leftover: the resource does not run there, but must still be stopped there.
-    final List<Node> danglingSources = new ArrayList<>(0);
+    final List<Node> leftovers = new ArrayList<>(0);
+
     final Set<Node> knownOn = new LinkedHashSet<>(2);
     private @Nullable ServiceHealthBuilder health;
     Role role = Role.STOPPED;
@@ -50,8 +52,10 @@ final class ActivityBuilder {
     boolean removedWithLauncher;
 
     Interval failureTimeout;
+
     /// The migration whose `migrate_to` has succeeded, and whose `migrate_from` has no result yet.
     Optional<MigrationAttempt> halfDone = Optional.empty();
+
     MigrationStatus migrations = MigrationStates.NO_MIGRATION;
     UnfitHosts unfit = UnfitHosts.NONE;
     Optional<Pending> pending = Optional.empty();

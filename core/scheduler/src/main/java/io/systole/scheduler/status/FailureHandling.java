@@ -16,7 +16,7 @@ import java.util.Optional;
 final class FailureHandling {
     private final SituationBuilder builder;
     private final RecoveryRequests requests;
-    private final HistoryResolver identity;
+    private final HistoryResolver resolver;
     private final ActivityRecorder recorder;
     private final Evacuations evacuations;
     private final DisconnectedGuests guests;
@@ -25,12 +25,12 @@ final class FailureHandling {
     FailureHandling(
             SituationBuilder builder,
             RecoveryRequests requests,
-            HistoryResolver identity,
+            HistoryResolver resolver,
             DisconnectedGuests guests,
             Deque<Primitive> containersToStop) {
         this.builder = builder;
         this.requests = requests;
-        this.identity = identity;
+        this.resolver = resolver;
         this.recorder = new ActivityRecorder(builder);
         this.evacuations = new Evacuations(builder);
         this.guests = guests;
@@ -63,7 +63,7 @@ final class FailureHandling {
                         activity.failToStop();
             }
         } else if (activity.historyId.filter(id -> id.contains(":")).isPresent()) {
-            identity.forget(resource);
+            resolver.forget(resource);
         } else {
             builder.recoveryNeeds.add(new RecoveryNeed.StopsNotNeeded(resource, node.node));
         }

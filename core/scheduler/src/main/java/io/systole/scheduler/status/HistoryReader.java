@@ -32,14 +32,14 @@ final class HistoryReader {
     private final List<Miss> misses = new ArrayList<>();
     private final HistoryContext context;
     private final SituationBuilder builder;
-    private final HistoryResolver identity;
+    private final HistoryResolver resolver;
     private final FailureHandling failureHandling;
 
     HistoryReader(
-            HistoryContext context, HistoryResolver identity, FailureHandling failureHandling) {
+            HistoryContext context, HistoryResolver resolver, FailureHandling failureHandling) {
         this.context = context;
         this.builder = context.builder();
-        this.identity = identity;
+        this.resolver = resolver;
         this.failureHandling = failureHandling;
     }
 
@@ -48,7 +48,7 @@ final class HistoryReader {
         if (history.id().isEmpty()) return false;
         boolean locks = builder.inventoryBuilder.options().shutdownLock();
         if (history.entries().isEmpty() && !locks) return false;
-        var found = identity.resourceOf(history, node);
+        var found = resolver.resourceOf(history, node);
         boolean leftBehind = false;
         if (found.isEmpty()) {
             if (history.entries().isEmpty()) return false;
@@ -90,7 +90,7 @@ final class HistoryReader {
     private void replay(Primitive resource, NodeConditionBuilder node, ResourceHistory history) {
         var activity = builder.of(resource);
         activity.role = Role.UNKNOWN;
-        var entries = HistoryOrder.sorted(context.migrations().relevant(history.entries()));
+        var entries = HistoryOrder.sorted(context.migrations().withoutObsolete(history.entries()));
         Optional<InconclusiveChange> doubt = Optional.empty();
         if (ChangeMonitor.isAmong(entries)) {
             entries = ChangeMonitor.withoutOutdated(entries);
@@ -109,7 +109,7 @@ final class HistoryReader {
                                 history.id(),
                                 entries)
                         : Optional.empty();
-        if (unconfirmed.isPresent()) entries = setAside(unconfirmed.get(), node, entries);
+        if (unconfirmed.isPresent()) entries = excludeUnconfirmed(unconfirmed.get(), node, entries);
         Set<HistoryEntry> rescheduled = new HashSet<>();
         var replay = new HistoryReplay(context, resource, node, rescheduled);
         for (HistoryEntry entry : entries) replay.read(entry);
@@ -134,7 +134,7 @@ final class HistoryReader {
 
     /// @return the entries without the unconfirmed failure, and without monitors that stay recorded as pending because their
     /// first run failed
-    private List<HistoryEntry> setAside(
+    private List<HistoryEntry> excludeUnconfirmed(
             UnconfirmedFailure unconfirmed, NodeConditionBuilder node, List<HistoryEntry> entries) {
         builder.unconfirmedFailures.add(unconfirmed);
         context.counts().discount(unconfirmed);

@@ -147,7 +147,7 @@ final class HistoryResolver {
                 .findFirst();
     }
 
-    private boolean isExpected(Resource instance) {
+    private boolean isReservedForMigration(Resource instance) {
         for (Migration migration : migrations) if (migration.instance() == instance) return true;
         return false;
     }
@@ -164,7 +164,7 @@ final class HistoryResolver {
             if (where.isEmpty()) {
                 if (candidate.isPresent() || duplicate || builder.of(instance).blocked) continue;
                 var member = member(instance, base);
-                if (isExpected(instance)) {
+                if (isReservedForMigration(instance)) {
                     if (expected.isEmpty()) expected = member;
                     continue;
                 }

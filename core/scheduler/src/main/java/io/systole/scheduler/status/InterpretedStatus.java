@@ -37,7 +37,7 @@ public final class InterpretedStatus implements Situation {
     private final SituationBuilder builder;
     private final FailureCounts counts;
     private final OperationDigests digests;
-    private final HistoryResolver identity;
+    private final HistoryResolver resolver;
     private final List<NodeCondition> conditions;
     private final List<ResourceActivity> activities;
     private final List<OperationHistory> histories;
@@ -50,12 +50,12 @@ public final class InterpretedStatus implements Situation {
             SituationBuilder builder,
             FailureCounts counts,
             OperationDigests digests,
-            HistoryResolver identity) {
+            HistoryResolver resolver) {
         this.builder = builder;
         this.inventoryBuilder = builder.inventoryBuilder;
         this.counts = counts;
         this.digests = digests;
-        this.identity = identity;
+        this.resolver = resolver;
         this.inventory = inventoryBuilder.freeze();
         this.conditions = conditions();
         this.activities =
@@ -199,7 +199,7 @@ public final class InterpretedStatus implements Situation {
         return knownAs.computeIfAbsent(
                 historyId,
                 id -> {
-                    var all = identity.all(id);
+                    var all = resolver.all(id);
                     all.sort(Comparator.comparing(positions::get));
                     return Collections.unmodifiableList(all);
                 });

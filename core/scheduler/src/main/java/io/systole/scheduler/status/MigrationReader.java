@@ -75,7 +75,7 @@ final class MigrationReader {
         if (sourceActed && targetIsNewer) return;
         if (arrival.filter(HistoryEntry::succeeded).isPresent()) {
             activity.role = Role.STOPPED;
-            activity.danglingSources.addFirst(node.node);
+            activity.leftovers.addFirst(node.node);
             return;
         }
         activity.role = Role.STARTED;
@@ -116,7 +116,7 @@ final class MigrationReader {
         if (mayBeOnTarget) {
             online(target).ifPresent(it -> recorder.add(resource, it, false));
         } else if (!actedSince(source, departure)) {
-            activity.danglingSources.addFirst(node.node);
+            activity.leftovers.addFirst(node.node);
         }
     }
 

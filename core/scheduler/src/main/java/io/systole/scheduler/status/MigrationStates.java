@@ -93,7 +93,7 @@ final class MigrationStates {
         var hidden = possiblyCopying(resource).filter(_ -> doubt.isEmpty());
         if (hidden.isPresent()) {
             // A stop anywhere else might hit the arriving guest.
-            activity.danglingSources.clear();
+            activity.leftovers.clear();
             return status(activity, hidden.get(), true, failedTargets);
         }
         int failures = 0;
@@ -103,7 +103,7 @@ final class MigrationStates {
         boolean mustStop =
                 (activity.requestedRole == Role.STOPPED || resource.isRemoved())
                         && !(doubt.orElse(null) instanceof MigrationState.Unseen);
-        if (isManaged && mustStop) doubt.ifPresent(it -> stopWherever(activity, it));
+        if (isManaged && mustStop) doubt.ifPresent(it -> stopOnPossibleNodes(activity, it));
         if (!isManaged || mustStop)
             return status(activity, recorded(resource, failures), false, failedTargets);
 
@@ -130,7 +130,7 @@ final class MigrationStates {
             boolean decidesNode,
             List<AvoidedTarget> failedTargets) {
         return new MigrationStatus(
-                state, activity.danglingSources, decidesNode, failedTargets, activity.uncheckedOn);
+                state, activity.leftovers, decidesNode, failedTargets, activity.uncheckedOn);
     }
 
     // ---- After a failed migration.
@@ -142,10 +142,9 @@ final class MigrationStates {
         var activity = builder.of(resource);
         // The migration is finished first. Then the resource is stopped where its probe has failed.
         if (activity.halfDone.isEmpty())
-            evidence.failedProbes(resource).forEach(activity.danglingSources::addFirst);
+            evidence.failedProbes(resource).forEach(activity.leftovers::addFirst);
         // On a host that is down there is nothing left to stop.
-        activity.danglingSources.removeIf(
-                node -> evidence.reachability(node) == NodeReachability.DOWN);
+        activity.leftovers.removeIf(node -> evidence.reachability(node) == NodeReachability.DOWN);
 
         var outcome = evidence.outcome(resource);
         outcome.ifPresent(it -> adopt(activity, it));
@@ -201,7 +200,7 @@ final class MigrationStates {
         if (conclusion.gap() == MigrationConclusion.Gap.ARRIVAL)
             activity.halfDone = conclusion.attempt();
         if (conclusion.isDamaged()) activity.failToStop();
-        suspectCopy(conclusion).ifPresent(activity.danglingSources::addFirst);
+        suspectCopy(conclusion).ifPresent(activity.leftovers::addFirst);
     }
 
     /// Returns the target if its possibly incomplete domain must be stopped, because the source will be fenced and can't be
@@ -240,10 +239,10 @@ final class MigrationStates {
     }
 
     /// Requests a stop on every node where the resource may run. The resource must stop anyway, so no node needs to be probed.
-    private static void stopWherever(ActivityBuilder activity, MigrationState doubt) {
+    private static void stopOnPossibleNodes(ActivityBuilder activity, MigrationState doubt) {
         for (Node node : doubt.possibleNodes())
-            if (!activity.active.contains(node) && !activity.danglingSources.contains(node))
-                activity.danglingSources.addFirst(node);
+            if (!activity.active.contains(node) && !activity.leftovers.contains(node))
+                activity.leftovers.addFirst(node);
     }
 
     /// A shutdown doesn't wait for a migration that keeps failing. The resource is stopped and can then start on any node.
@@ -276,11 +275,9 @@ final class MigrationStates {
         Node host = activity.active.getFirst();
         var copying = copying(activity.name(), host);
         if (copying.isPresent()) return copying.get();
-        if (!activity.danglingSources.isEmpty())
+        if (!activity.leftovers.isEmpty())
             return new MigrationState.Arrived(
-                    host,
-                    activity.danglingSources,
-                    involves(activity.name(), activity.danglingSources));
+                    host, activity.leftovers, involves(activity.name(), activity.leftovers));
         return failures > 0 && failures >= MigrationOptions.of(resource).attempts()
                 ? new MigrationState.GivenUp(host)
                 : arriving(activity.name())
@@ -313,7 +310,7 @@ final class MigrationStates {
         var activity = builder.of(resource);
         return activity.failed
                 || activity.active.size() > 1
-                || !activity.danglingSources.isEmpty()
+                || !activity.leftovers.isEmpty()
                 || resource.operations().stream()
                         .anyMatch(it -> it.interval().isRecurring() && it.isEnabled());
     }

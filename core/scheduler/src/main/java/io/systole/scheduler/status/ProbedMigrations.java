@@ -122,7 +122,7 @@ final class ProbedMigrations {
     ///
     /// If the first run of a recurring monitor fails, it is recorded both as failed and as pending. The pending
     /// entry remains even when the resource has been found stopped since.
-    List<HistoryEntry> relevant(List<HistoryEntry> entries) {
+    List<HistoryEntry> withoutObsolete(List<HistoryEntry> entries) {
         if (!isEnabled || !hasPending(entries)) return entries;
         long stopped = 0;
         for (HistoryEntry entry : entries)
@@ -193,7 +193,7 @@ final class ProbedMigrations {
             }
             case NOT_HERE -> markAsStopped(activity, found);
             case LEFTOVER -> {
-                activity.danglingSources.addFirst(node.node);
+                activity.leftovers.addFirst(node.node);
                 yield markAsStopped(activity, found);
             }
         };

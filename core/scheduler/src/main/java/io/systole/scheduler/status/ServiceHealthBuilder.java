@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class ServiceHealthBuilder {
 
     private final Primitive resource;
+
     /// The latest failed `migration-check` in the histories.
     private Optional<FailedCheck> recorded = Optional.empty();
+
     private Optional<ServiceWait> serviceWait = Optional.empty();
 
     /// When the latest start or passed check began, in epoch seconds.

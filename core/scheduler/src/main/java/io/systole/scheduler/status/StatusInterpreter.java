@@ -29,7 +29,7 @@ final class StatusInterpreter {
     private final SituationBuilder builder;
     private final FencingDemands fencing;
     private final RemoteNodeConditions remoteNodes;
-    private final HistoryResolver identity;
+    private final HistoryResolver resolver;
     private final HistoryReader histories;
     private final ProbedMigrations migrations;
     private final MigrationStates states;
@@ -42,23 +42,23 @@ final class StatusInterpreter {
             OperationHistories status,
             FailureCounts counts,
             OperationDigests digests,
-            HistoryResolver identity) {
+            HistoryResolver resolver) {
         this.builder = builder;
         this.inventoryBuilder = builder.inventoryBuilder;
         this.fencing = new FencingDemands(builder);
         this.remoteNodes = new RemoteNodeConditions(builder);
-        this.identity = identity;
+        this.resolver = resolver;
         this.requests = new RecoveryRequests(builder, fencing);
         var expiry = new FailureExpiry(builder, counts, digests);
         this.migrations = new ProbedMigrations(builder, status);
         this.states = new MigrationStates(builder, status, migrations);
         this.guests = new DisconnectedGuests(builder, states);
         var failureHandling =
-                new FailureHandling(builder, requests, identity, guests, containersToStop);
+                new FailureHandling(builder, requests, resolver, guests, containersToStop);
         this.histories =
                 new HistoryReader(
                         new HistoryContext(builder, status, requests, counts, expiry, migrations),
-                        identity,
+                        resolver,
                         failureHandling);
     }
 
@@ -209,6 +209,6 @@ final class StatusInterpreter {
         for (ResourceHistory history : state.resources()) {
             leftBehind |= histories.read(node, history);
         }
-        if (leftBehind) identity.findLaunchers(state);
+        if (leftBehind) resolver.findLaunchers(state);
     }
 }

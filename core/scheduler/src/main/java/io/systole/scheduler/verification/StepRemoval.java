@@ -57,7 +57,7 @@ final class StepRemoval {
     }
 
     /// Whether the step may be removed: it is no fencing, and no recovery needs it.
-    boolean isVoluntary(Step step) {
+    boolean isRemovable(Step step) {
         return !indispensable.get(step.id());
     }
 
@@ -77,7 +77,7 @@ final class StepRemoval {
         for (Step other :
                 copies.resourceOf(step).map(it -> byTopResource.get(it.top())).orElse(List.of()))
             if (prepares(other, step)) more.add(other);
-        return more.stream().filter(this::isVoluntary).toList();
+        return more.stream().filter(this::isRemovable).toList();
     }
 
     /// Whether `earlier` only prepares the step, and so is removed together with the step. Thus no resource is stopped for a

@@ -30,7 +30,7 @@ public record VerifiedGraph(
             if (violations.isEmpty()) return new VerifiedGraph(graph, prevented, violations);
             var removal = new StepRemoval(situation, graph);
             var avoidable =
-                    violations.stream().filter(it -> removal.isVoluntary(it.step())).toList();
+                    violations.stream().filter(it -> removal.isRemovable(it.step())).toList();
             if (avoidable.isEmpty()) return new VerifiedGraph(graph, prevented, violations);
             prevented.addAll(avoidable);
             graph = removal.without(avoidable.stream().map(PlanViolation::step).toList());

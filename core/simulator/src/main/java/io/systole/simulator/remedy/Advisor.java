@@ -47,6 +47,7 @@ public final class Advisor {
 
     /// The nodes that run resources before the plan.
     private final Set<NodeName> occupied;
+
     private final Map<List<Object>, Optional<Fix>> known = new HashMap<>();
 
     private Advisor(RemedySimulator simulator, RemedyFilter filter) {
@@ -89,7 +90,7 @@ public final class Advisor {
 
     public AdvisedAnswer<Why> advised(Why why) {
         return new AdvisedAnswer<>(
-                why, goal(why).flatMap(this::fix), outlook(why).or(() -> withoutOtherHost(why)));
+                why, goal(why).flatMap(this::fix), outlook(why).or(() -> quorumAdvice(why)));
     }
 
     /// Explains why a resource does not run on a node, with a fix. Empty if there is no such resource or node.
@@ -217,7 +218,7 @@ public final class Advisor {
     }
 
     /// Returns what to do if quorum is lost and the missing host stays off.
-    private Optional<String> withoutOtherHost(Why why) {
+    private Optional<String> quorumAdvice(Why why) {
         return Cause.reasons(why.causes()).stream()
                 .flatMap(it ->
                         it instanceof Reason.NoQuorum quorum

@@ -198,13 +198,13 @@ final class ChangeApplier {
                     : element;
         return element.withChildren(
                 element.children().stream()
-                        .filter(it -> !isForgotten(it, resource))
+                        .filter(it -> !isDeletedByCleanUp(it, resource))
                         .map(it -> cleaned(it, resource))
                         .toList());
     }
 
     /// Whether a clean-up of the resource deletes this history or failure attribute.
-    private static boolean isForgotten(Element element, String resource) {
+    private static boolean isDeletedByCleanUp(Element element, String resource) {
         if (element.is("lrm_resource"))
             return isOf(element.id(), resource)
                     && !hasFailedMigration(element)

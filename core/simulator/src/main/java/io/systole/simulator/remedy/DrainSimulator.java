@@ -39,7 +39,8 @@ final class DrainSimulator {
     private final int mostHosts;
 
     /// The result of each host's drain without any remedy.
-    private final Map<NodeName, Drain> without = new HashMap<>();
+    private final Map<NodeName, Drain> drainsWithoutRemedy = new HashMap<>();
+
     private @Nullable Schedule idlePlan;
 
     DrainSimulator(Schedule original) {
@@ -72,7 +73,7 @@ final class DrainSimulator {
 
     private boolean isWorse(Drain with, NodeName host, boolean mayHold) {
         if (with.isClean()) return false;
-        Drain before = without.computeIfAbsent(host, _ -> drain(idlePlan(), host));
+        Drain before = drainsWithoutRemedy.computeIfAbsent(host, _ -> drain(idlePlan(), host));
         Set<String> running = active(idlePlan(), _ -> true);
         Set<String> reachable = active(idlePlan(), it -> !idlePlan().explanation().isLost(it));
         boolean blocks =

@@ -94,7 +94,7 @@ final class PlacementRemedies {
                 .allMatch(Outcome::canMigrate);
     }
 
-    Stream<Remedy> away(String resource, NodeName from) {
+    Stream<Remedy> moveAway(String resource, NodeName from) {
         return targets(resource, from).limit(MOST_ALIKE).flatMap(node -> move(resource, node));
     }
 
@@ -108,7 +108,7 @@ final class PlacementRemedies {
 
     /// Proposes two ways to make room on the node. One is to move a VM to the host with the most room; the smallest VMs that free
     /// enough capacity are chosen. The other is to raise the node's capacity.
-    Stream<Remedy> room(NodeName node, Reason.Shortage lack) {
+    Stream<Remedy> makeRoom(NodeName node, Reason.Shortage lack) {
         long missing = (long) lack.needed() - lack.free();
         var used = new HashMap<NodeName, Long>();
         var residents = new ArrayList<String>();

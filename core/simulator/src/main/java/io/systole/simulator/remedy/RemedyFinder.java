@@ -104,8 +104,8 @@ final class RemedyFinder {
     private Stream<Remedy> of(Cause cause) {
         return switch (cause.reason()) {
             case Reason.NodeUnfit it -> ofNode(it);
-            case Reason.Banned it -> Stream.concat(delete(it.by(), cause), healthAgent(it));
-            case Reason.PromotionLocation it -> delete(it.by(), cause);
+            case Reason.Banned it -> Stream.concat(weakenLocation(it.by(), cause), healthAgent(it));
+            case Reason.PromotionLocation it -> weakenLocation(it.by(), cause);
             case Reason.NotNamed(var name, var node) ->
                     remedies.location(name, node, Score.ZERO, Role.STARTED);
             case Reason.TooManyFailures it ->
@@ -121,14 +121,16 @@ final class RemedyFinder {
             case Reason.NoRoom it ->
                     Stream.concat(
                             it.shortages().stream()
-                                    .flatMap(lack -> placement.room(it.node(), lack)),
+                                    .flatMap(lack -> placement.makeRoom(it.node(), lack)),
                             when(
                                     !it.shortages().isEmpty(),
                                     RemedyFactory.option(
                                             "placement-strategy", "balanced", Harm.SETTING)));
 
             case Reason.PartnerThere it ->
-                    Stream.concat(placement.away(it.partner(), it.node()), sharing(it.bond()));
+                    Stream.concat(
+                            placement.moveAway(it.partner(), it.node()),
+                            allowSharedHost(it.bond()));
             case Reason.AllInstancesPlaced(var name, var most) ->
                     configured.resources().top(name).stream()
                             .flatMap(top ->
@@ -139,7 +141,8 @@ final class RemedyFinder {
                                             Harm.CONCESSION));
             case Reason.Follows it -> ofOrder(it);
             case Reason.WaitsInVain it ->
-                    it.bond().stream().flatMap(link -> separate(link, it.resource(), it.partner()));
+                    it.bond().stream()
+                            .flatMap(link -> weakenDependency(link, it.resource(), it.partner()));
             case Reason.NotInterleaved it ->
                     remedies.meta(it.resource(), "interleave", "true", Harm.NONE);
             case Reason.DefinitionChanged(var name) ->
@@ -394,7 +397,7 @@ final class RemedyFinder {
 
     /// Proposes to weaken or delete a location constraint. Skips the constraints that a command or DRBD has created, because they
     /// have remedies of their own.
-    private Stream<Remedy> delete(ScorePart part, Cause cause) {
+    private Stream<Remedy> weakenLocation(ScorePart part, Cause cause) {
         boolean hasOwn =
                 cause.because().stream()
                         .map(Cause::reason)
@@ -416,11 +419,11 @@ final class RemedyFinder {
     private Stream<Remedy> preferences(List<ScorePart> parts, Cause cause) {
         return parts.stream()
                 .filter(it -> it.kind() == ScorePart.Kind.LOCATION && it.points().points() > 0)
-                .flatMap(it -> delete(it, cause));
+                .flatMap(it -> weakenLocation(it, cause));
     }
 
     /// Proposes to weaken or delete the constraint that links the two resources.
-    private Stream<Remedy> separate(ResourceLink link, String resource, String partner) {
+    private Stream<Remedy> weakenDependency(ResourceLink link, String resource, String partner) {
         boolean keepsApart =
                 configured
                         .constraint(link.id())
@@ -429,7 +432,7 @@ final class RemedyFinder {
                                         && it.attribute("score", "").startsWith("-"))
                         .isPresent();
         return keepsApart
-                ? sharing(link)
+                ? allowSharedHost(link)
                 : provided(
                         "only if %s does not need %s".formatted(resource, partner),
                         Stream.concat(
@@ -438,7 +441,7 @@ final class RemedyFinder {
     }
 
     /// Proposes a finite score for a colocation that keeps two resources apart.
-    private Stream<Remedy> sharing(ResourceLink link) {
+    private Stream<Remedy> allowSharedHost(ResourceLink link) {
         return provided(
                 "if the two may share a host when there is no other",
                 remedies.finite(link.id(), PREFER_APART));

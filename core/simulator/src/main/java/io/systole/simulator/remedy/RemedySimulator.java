@@ -157,7 +157,7 @@ final class RemedySimulator {
                         .filter(Change.Move.class::isInstance)
                         .map(Change.Move.class::cast)
                         .toList();
-        if (moves.isEmpty()) return continued(schedule);
+        if (moves.isEmpty()) return withNextTransition(schedule);
         if (!moves.stream().allMatch(move -> arrives(move, schedule)))
             return new Attempt(schedule, false, List.of());
         List<Change> rules =
@@ -173,7 +173,7 @@ final class RemedySimulator {
 
     /// Plans the next transition too if this one starts or promotes resources. They may be what a held resource needs on its
     /// target node, so that the held resource can move in the next transition.
-    private Attempt continued(Schedule schedule) {
+    private Attempt withNextTransition(Schedule schedule) {
         var changes =
                 schedule.explanation().outcomes().stream()
                         .filter(it -> it.change().isPresent())

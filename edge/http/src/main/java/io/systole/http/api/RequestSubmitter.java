@@ -88,7 +88,7 @@ final class RequestSubmitter {
     void submit(ApiRequest call, Request request, Outages outages, Optional<String> reason)
             throws InterruptedException {
         User user = call.user();
-        if (isMade(request, feed.present(), call.isSet(Route.FORCE))) return;
+        if (isAlreadyApplied(request, feed.present(), call.isSet(Route.FORCE))) return;
         limit.check(user.name(), user.name() + " has made too many changes.");
         var caller = new Caller(executor, outages, call.isSet(Route.FORCE));
         RequestSubmission.submit(operated.apply(user), request, reason, caller)
@@ -124,7 +124,7 @@ final class RequestSubmitter {
 
     /// Whether the CIB already has the requested change. Throws a [Refusal] if the cluster is not ready, or if the change exists
     /// but is blocked.
-    private boolean isMade(Request request, Snapshot now, boolean isForced) {
+    private boolean isAlreadyApplied(Request request, Snapshot now, boolean isForced) {
         if (request.ready(feed.latest().view()) instanceof Progress.UnderWay(var obstacle))
             throw refusal(obstacle);
         Optional<String> objection = request.objection(now.document(), isForced);

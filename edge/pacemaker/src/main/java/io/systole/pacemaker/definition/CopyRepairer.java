@@ -138,7 +138,7 @@ public final class CopyRepairer {
         var reports = new LinkedHashMap<String, CopyReport>();
         ask("copies", Stream.empty(), managed).forEach(it -> reports.put(it.vm(), it));
         // Whoever wrote a newer copy is usually about to record it in the CIB.
-        note(
+        recordInCib(
                 reports.values().stream()
                         .filter(it -> it.state() != State.NEWER || lastReports.contains(it))
                         .toList());
@@ -156,8 +156,9 @@ public final class CopyRepairer {
             List<CopyReport> fetched =
                     ask("fetch", Stream.of(peers), batch.stream().map(CopyReport::vm).toList());
             fetched.forEach(it -> reports.put(it.vm(), it));
-            note(fetched.stream().filter(it -> it.state() != State.NEWER).toList());
-            finish(fetched.stream().filter(it -> !it.needsFetch()).map(CopyReport::vm).toList());
+            recordInCib(fetched.stream().filter(it -> it.state() != State.NEWER).toList());
+            cleanUpRepaired(
+                    fetched.stream().filter(it -> !it.needsFetch()).map(CopyReport::vm).toList());
         }
         findings =
                 reports.values().stream()
@@ -188,7 +189,7 @@ public final class CopyRepairer {
     }
 
     /// Records the reports in the CIB. A report counts only for the version with which the copy was compared.
-    private void note(List<CopyReport> reports) throws IOException {
+    private void recordInCib(List<CopyReport> reports) throws IOException {
         if (reports.isEmpty()) return;
         writer.change(document -> {
             var all = DefinitionNotes.all(document);
@@ -207,7 +208,7 @@ public final class CopyRepairer {
 
     /// Cleans up the histories of the repaired VMs. If the definition was missing, the resource agent has reported "not
     /// installed", which bans the VM from this host.
-    private void finish(List<String> repaired) throws IOException {
+    private void cleanUpRepaired(List<String> repaired) throws IOException {
         if (repaired.isEmpty()) return;
         repaired.forEach(attempts::remove);
         log.accept(

@@ -119,7 +119,7 @@ public final class GuestFollower {
         var verdicts = new LinkedHashMap<String, GuestTracker.Verdict>();
         var errors = new ArrayList<String>();
         try {
-            writer.change(it -> judged(it, reports, verdicts));
+            writer.change(it -> withVerdicts(it, reports, verdicts));
             tracker.remember(reports);
         } catch (IOException refused) {
             // Without the note it is even more urgent to update the files.
@@ -154,7 +154,7 @@ public final class GuestFollower {
     }
 
     /// Fills `verdicts` from the reports, and returns the CIB with the resulting notes.
-    private Element judged(
+    private Element withVerdicts(
             Element document,
             List<GuestReport> reports,
             Map<String, GuestTracker.Verdict> verdicts) {
@@ -169,7 +169,8 @@ public final class GuestFollower {
                     tracker.judge(
                             report, notes, edited.contains(vm), () -> areCopiesEqual.test(vm));
             verdicts.put(vm, verdict);
-            if (verdict.isEdited()) changed = EditedDefinitions.noted(changed, vm, clock.instant());
+            if (verdict.isEdited())
+                changed = EditedDefinitions.withRestartNeeded(changed, vm, clock.instant());
             if (!verdict.notes().equals(notes)) changed = verdict.notes().in(changed, vm);
             if (notes.version().isEmpty() && notes.outdatedDisks().isEmpty())
                 for (OutdatedDisk disk : verdict.notes().outdatedDisks())

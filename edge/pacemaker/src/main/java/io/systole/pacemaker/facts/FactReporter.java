@@ -48,7 +48,7 @@ public final class FactReporter {
     private final StrayFinder strays;
     private final PollSchedule fileSchedule = new PollSchedule(Duration.ofSeconds(2));
     private final PollSchedule domainSchedule = new PollSchedule(Duration.ZERO);
-    private Element seen = Element.of("cib");
+    private Element lastCib = Element.of("cib");
     private Set<String> triggers = Set.of();
     private Set<String> domains = Set.of();
     private List<HostFact> logged = List.of();
@@ -125,9 +125,9 @@ public final class FactReporter {
     }
 
     private void noticeTriggers(Snapshot now) {
-        if (now.document() == seen || defects.names().isEmpty()) return;
-        seen = now.document();
-        Set<String> present = RescanTriggers.in(seen, host);
+        if (now.document() == lastCib || defects.names().isEmpty()) return;
+        lastCib = now.document();
+        Set<String> present = RescanTriggers.in(lastCib, host);
         if (!triggers.containsAll(present)) {
             fileSchedule.request();
             domainSchedule.request();

@@ -12,14 +12,14 @@ final class PollSchedule {
     /// The pause is at least this many times as long as the last poll, to spare a slow host.
     private static final int PAUSE_FACTOR = 4;
 
-    private final Duration whileAlert;
+    private final Duration alertInterval;
     private Instant alerted = Instant.EPOCH;
     private Instant polled = Instant.EPOCH;
     private boolean isRequested;
     private Duration took = Duration.ZERO;
 
-    PollSchedule(Duration whileAlert) {
-        this.whileAlert = whileAlert;
+    PollSchedule(Duration alertInterval) {
+        this.alertInterval = alertInterval;
     }
 
     void request() {
@@ -35,7 +35,7 @@ final class PollSchedule {
         // The clock may have been set back.
         Duration since = Duration.between(polled, now).abs();
         boolean isAlert = Duration.between(alerted, now).abs().compareTo(ALERT) < 0;
-        boolean isWanted = isRequested || (isAlert && since.compareTo(whileAlert) >= 0);
+        boolean isWanted = isRequested || (isAlert && since.compareTo(alertInterval) >= 0);
         boolean isDue =
                 since.compareTo(IDLE_INTERVAL) >= 0
                         || (isWanted && since.compareTo(took.multipliedBy(PAUSE_FACTOR)) >= 0);

@@ -16,7 +16,7 @@ record ContinuityExit(
         HandoverWait waiting,
         Consumer<String> progress) {
     /// How many seconds the hosts get to probe the refreshed resources.
-    private static final int PROBES = 20;
+    private static final int PROBE_SECONDS = 20;
 
     /// Returns a refusal, or empty if the change disturbs nothing.
     Optional<HandoverResult> prepare() throws ToolException {
@@ -26,7 +26,7 @@ record ContinuityExit(
             return Optional.empty();
         }
         // A transition may be under way.
-        if (waiting.isTrueWithin(PROBES, () -> !afterContinuity().needsConsent()))
+        if (waiting.isTrueWithin(PROBE_SECONDS, () -> !afterContinuity().needsConsent()))
             return Optional.empty();
         for (PlanDifference difference : afterContinuity().differences()) {
             if (!difference.concernsResource()) continue;
@@ -36,7 +36,7 @@ record ContinuityExit(
         // Until its probes return, a resource seems stopped, and any scheduler would start it.
         boolean isIdle =
                 waiting.isTrueWithin(
-                        PROBES,
+                        PROBE_SECONDS,
                         () ->
                                 forecaster
                                         .forecast(new PlanSource.Running(), new PlanSource.Stock())

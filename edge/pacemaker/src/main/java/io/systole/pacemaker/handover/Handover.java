@@ -43,7 +43,7 @@ public final class Handover {
             "Pacemaker does not run on this host, so no plans can be compared.";
 
     /// How many seconds to wait for [#ATTRIBUTE]. A running daemon repeats it every minute.
-    private static final int REPETITION = 70;
+    private static final int ANNOUNCEMENT_SECONDS = 70;
 
     private final PacemakerTools cluster;
     private final SchedulerSwitch local;
@@ -128,12 +128,12 @@ public final class Handover {
         var postponement = local.useSystole();
         if (postponement.isPresent()) return postponed(postponement.get());
         if (!waiting.isTrueWithin(
-                REPETITION, () -> cluster.attribute(ATTRIBUTE).containsKey(here))) {
+                ANNOUNCEMENT_SECONDS, () -> cluster.attribute(ATTRIBUTE).containsKey(here))) {
             local.useStock();
             throw new ToolException(
                     Reason.FAILED,
                     "Systole did not start within %d s, so Pacemaker's own scheduler is back on %s. The reason is in Pacemaker's log (usually /var/log/pacemaker/pacemaker.log)."
-                            .formatted(REPETITION, here));
+                            .formatted(ANNOUNCEMENT_SECONDS, here));
         }
         return done(
                 "Systole decides on " + here,

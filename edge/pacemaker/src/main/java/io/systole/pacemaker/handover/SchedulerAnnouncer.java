@@ -39,10 +39,10 @@ public final class SchedulerAnnouncer {
 
     public static void begin(PacemakerTools cluster, String version, Consumer<String> log) {
         var announcer = new SchedulerAnnouncer(cluster, version, log);
-        announcer.in(START);
+        announcer.announceAfter(START);
     }
 
-    private void in(Duration delay) {
+    private void announceAfter(Duration delay) {
         var _ = timer.schedule(this::announce, delay.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -50,13 +50,13 @@ public final class SchedulerAnnouncer {
         try {
             cluster.setPrivateAttribute(Handover.ATTRIBUTE, version);
             failures = 0;
-            in(REPETITION);
+            announceAfter(REPETITION);
         } catch (ToolException failure) {
             if (++failures == FAILURES_UNTIL_LOGGED)
                 log.accept(
                         "Systole can't announce itself, so `systole scheduler status` may name Pacemaker's own scheduler for this host: "
                                 + failure.getMessage());
-            in(NEXT_ATTEMPT);
+            announceAfter(NEXT_ATTEMPT);
         }
     }
 }

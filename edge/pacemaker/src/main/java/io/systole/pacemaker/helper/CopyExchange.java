@@ -34,7 +34,7 @@ record CopyExchange(
         DomainHosts hosts,
         StorageResources.OnHost storage) {
     /// The timeout for pushing a new version to a host. A slower host fetches the version later by itself.
-    private static final Duration FOR_A_HOST = Duration.ofSeconds(4);
+    private static final Duration PUSH_TIMEOUT = Duration.ofSeconds(4);
 
     private Optional<DefinitionCopy> local(Guest vm) throws IOException {
         return definitions.of(vm).map(LocalDefinitions.Entry::copy);
@@ -140,7 +140,7 @@ record CopyExchange(
                         CompletableFuture.supplyAsync(
                                         () -> push(next, file, host), Thread::startVirtualThread)
                                 .completeOnTimeout(
-                                        false, FOR_A_HOST.toMillis(), TimeUnit.MILLISECONDS));
+                                        false, PUSH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
         lacking.removeIf(it -> pushes.containsKey(it) && pushes.get(it).join());
         return new NewVersion(next.version().orElseThrow(), lacking);
     }

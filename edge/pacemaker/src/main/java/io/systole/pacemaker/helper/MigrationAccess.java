@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 /// The part of the root helper that tests the connections over which a VM would migrate. Through the script `migration-helper` it
 /// also aborts a running migration, or sets how long the guest may pause at the end.
 record MigrationAccess(Programs programs, Path script) {
-    private static final Duration FOR_A_CONNECTION = Duration.ofSeconds(3);
-    private static final Duration FOR_THE_SCRIPT = Duration.ofSeconds(50);
+    private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofSeconds(50);
 
     /// The libvirt URIs that may be tested. Other transports and parameters can name a program, which would run as root.
     private static final Pattern HARMLESS_URI =
@@ -44,7 +44,7 @@ record MigrationAccess(Programs programs, Path script) {
                                 domain));
         command.addAll(action);
         try {
-            Programs.Result result = programs.run(FOR_THE_SCRIPT, command);
+            Programs.Result result = programs.run(SCRIPT_TIMEOUT, command);
             if (result.exitCode() != 0) throw new IOException(lastLine(result.output()));
         } catch (ToolException failure) {
             throw new IOException(failure.getMessage(), failure);
@@ -74,7 +74,7 @@ record MigrationAccess(Programs programs, Path script) {
                         ? List.of("ssh", "-o", "BatchMode=yes", target.value(), "true")
                         : List.of("virsh", "--readonly", "--connect", uri, "hostname");
         try {
-            Programs.Result result = programs.run(FOR_A_CONNECTION, command);
+            Programs.Result result = programs.run(CONNECTION_TIMEOUT, command);
             return result.exitCode() == 0
                     ? "reachable " + target
                     : "unreachable %s %s"

@@ -48,7 +48,7 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
         return isAfterBegin && isBeforeEnd;
     }
 
-    private Instant within(Instant moment) {
+    private Instant clamp(Instant moment) {
         if (!moment.isAfter(from)) return from.plusMillis(1);
         return moment.isBefore(until) ? moment : until.minusMillis(1);
     }
@@ -60,7 +60,7 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
 
         try (var journal = new Journal(directory, kept)) {
             for (JournalEntry entry : knownTo(new JournalCopy((_, _) -> other.readAllBytes())))
-                journal.write(within(entry.at()), entry.update());
+                journal.write(clamp(entry.at()), entry.update());
         }
     }
 

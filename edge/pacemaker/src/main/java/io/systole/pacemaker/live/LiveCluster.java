@@ -51,12 +51,12 @@ import java.util.function.Consumer;
 public final class LiveCluster implements Cluster, AutoCloseable {
     private static final Duration FIRST_DOCUMENT = Duration.ofSeconds(10);
 
-    private static final Duration SLOW_HOST = Duration.ofMinutes(2);
+    private static final Duration SLOW_HOST_TIMEOUT = Duration.ofMinutes(2);
 
     /// How long a change may take to reach this host's copy of the CIB.
     private static final Duration ARRIVAL = Duration.ofSeconds(5);
 
-    private static final Duration MOMENT = Duration.ofMillis(200);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofMillis(200);
 
     /// How often a change is tried. Each status update raises the CIB's version, and so invalidates a patch.
     private static final int ATTEMPTS = 20;
@@ -94,7 +94,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     public static LiveCluster connect(Consumer<CibUpdate> recorder) throws ToolException {
         var cluster = new LiveCluster(recorder);
         try {
-            cluster.latest.awaitFirst(cluster.watch, FIRST_DOCUMENT, SLOW_HOST);
+            cluster.latest.awaitFirst(cluster.watch, FIRST_DOCUMENT, SLOW_HOST_TIMEOUT);
             return cluster;
         } catch (ToolException none) {
             cluster.close();
@@ -242,7 +242,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
             CibVersion present = tools.version();
             // A change may be on its way here.
             if (CibVersion.of(document()).compareTo(present) < 0)
-                latest.await(it -> CibVersion.of(it).compareTo(present) >= 0, MOMENT);
+                latest.await(it -> CibVersion.of(it).compareTo(present) >= 0, CATCH_UP_TIMEOUT);
             return problem().isEmpty()
                     && CibVersion.of(document()).compareTo(present) >= 0
                     && !isPolicyIgnored();

@@ -94,7 +94,7 @@ final class LoadSampler {
             for (String block : statistics(connection.getKey()).split("(?m)^Domain: '")) {
                 String resource = byDomain.get(block.split("'\n", 2)[0]);
                 if (resource == null) continue;
-                Map<String, Double> values = facts(block);
+                Map<String, Double> values = parseStatistics(block);
                 double memory = values.getOrDefault("balloon.current", 0.0);
                 vms.put(
                         resource,
@@ -120,7 +120,7 @@ final class LoadSampler {
     }
 
     /// Parses one domain's statistics. The time that its vCPUs have waited for a core is added to `cpu.time`: it is demand, too.
-    private static Map<String, Double> facts(String block) {
+    private static Map<String, Double> parseStatistics(String block) {
         var values = new HashMap<String, Double>();
         STATISTIC
                 .matcher(block)

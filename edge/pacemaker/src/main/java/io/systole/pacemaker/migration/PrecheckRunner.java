@@ -52,7 +52,7 @@ public final class PrecheckRunner {
     private static final Duration AFTER_A_CHANGE = Duration.ofSeconds(30);
 
     /// How long to wait for the connection tests. If they take longer, a first report is published without their new results.
-    private static final Duration FOR_CONNECTIONS = Duration.ofMillis(300);
+    private static final Duration CONNECTION_WAIT = Duration.ofMillis(300);
 
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
@@ -177,7 +177,7 @@ public final class PrecheckRunner {
         reported = subjects;
         reportedFiles = files;
         tests.copy()
-                .completeOnTimeout(List.of(), FOR_CONNECTIONS.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(List.of(), CONNECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         if (!tests.isDone()) publish(now, request, files, pendingConnections());
         connections = tests.join();

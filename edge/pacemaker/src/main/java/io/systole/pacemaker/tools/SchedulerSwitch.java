@@ -73,7 +73,7 @@ public final class SchedulerSwitch {
         Result result = start("systole");
         return result.exitCode() == NO_ANSWER
                 ? Optional.empty()
-                : postponement(judge("systole", result));
+                : postponement(requireSuccess("systole", result));
     }
 
     /// Makes Pacemaker's own scheduler the scheduler of this host, and replaces a running Systole.
@@ -98,10 +98,10 @@ public final class SchedulerSwitch {
     }
 
     private Result run(String subcommand) throws ToolException {
-        return judge(subcommand, start(subcommand));
+        return requireSuccess(subcommand, start(subcommand));
     }
 
-    private Result judge(String subcommand, Result result) throws ToolException {
+    private Result requireSuccess(String subcommand, Result result) throws ToolException {
         String message = (result.errors() + " " + result.output()).strip();
         return switch (result.exitCode()) {
             case 0, POSTPONED -> result;

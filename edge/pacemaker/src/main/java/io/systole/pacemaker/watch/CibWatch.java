@@ -29,7 +29,7 @@ public final class CibWatch implements AutoCloseable {
     private static final Duration FIRST_WAIT = Duration.ofMillis(10);
 
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(2);
-    private static final Duration LATEST_FIRST_ANSWER = Duration.ofSeconds(30);
+    private static final Duration MAX_FIRST_ANSWER = Duration.ofSeconds(30);
 
     /// What is known of the CIB manager.
     public enum Manager {
@@ -115,7 +115,7 @@ public final class CibWatch implements AutoCloseable {
             client.close();
             layout = other(layout);
             // The host may also just be slow.
-            if (firstAnswer.compareTo(LATEST_FIRST_ANSWER) < 0)
+            if (firstAnswer.compareTo(MAX_FIRST_ANSWER) < 0)
                 firstAnswer = firstAnswer.multipliedBy(2);
             throw refused;
         }

@@ -25,7 +25,7 @@ final class XenReportFormat {
     /// Reports expire, because the attribute outlives a `systoled` that has ended.
     private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
-    private static final int BEFORE_MARKS = 6;
+    private static final int FIXED_FIELDS = 6;
 
     private XenReportFormat() {}
 
@@ -59,7 +59,7 @@ final class XenReportFormat {
     }
 
     private static Optional<XenDomainReport> read(NodeName host, List<String> words, Instant now) {
-        if (words.size() < BEFORE_MARKS) return Optional.empty();
+        if (words.size() < FIXED_FIELDS) return Optional.empty();
         try {
             if (Long.parseLong(words.get(0)) < now.minus(MAX_AGE).getEpochSecond())
                 return Optional.empty();
@@ -71,7 +71,7 @@ final class XenReportFormat {
                             !words.get(5).equals("false"));
             return Optional.of(
                     new XenDomainReport(
-                            host, words.get(1), domain, words.subList(BEFORE_MARKS, words.size())));
+                            host, words.get(1), domain, words.subList(FIXED_FIELDS, words.size())));
         } catch (IllegalArgumentException unknown) {
             return Optional.empty();
         }

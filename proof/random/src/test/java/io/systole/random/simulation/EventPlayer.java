@@ -116,7 +116,7 @@ record EventPlayer(
             case FORCE -> {
                 health.forced.add(event.text(0));
                 change(it ->
-                        ForcedMigrations.noted(
+                        ForcedMigrations.withForcedVms(
                                 new Snapshot(it, now, _ -> Policy.CONTINUITY),
                                 List.of(event.text(0))));
             }
