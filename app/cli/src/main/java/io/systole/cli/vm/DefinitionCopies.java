@@ -33,7 +33,7 @@ final class DefinitionCopies {
     private final Map<NodeName, List<Call>> otherWrites = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
 
-    /// @param keepers the hosts of each definition file, by its path
+    /// @param fileHosts the hosts of each definition file, by its path
     DefinitionCopies(TargetHosts hosts, Map<String, FileHosts> fileHosts) {
         this.hosts = hosts;
         this.fileHosts = fileHosts;

@@ -29,6 +29,9 @@ final class RoleCauses {
         this.own = new OwnCauses(decided);
     }
 
+    /// Returns the causes of the instance's role. For an unpromoted instance these are what rules out a promotion: a setting, the
+    /// quorum, the state of the node, a failure, a ticket, a colocation or a negative score. If nothing does, another instance had the
+    /// higher score.
     List<Cause> of(Primitive instance, Clone clone, Node node) {
         if (decided.isLeftAlone(instance)) return own.of(instance);
         if (assignment.nextRole(instance) == Role.PROMOTED) return scores(instance, node);
@@ -125,13 +128,13 @@ final class RoleCauses {
     }
 
     static Reason.PromotionScore score(DecidedPlan decided, Primitive instance, Node node) {
-        boolean isOfHost =
+        boolean usesHostAttribute =
                 instance.meta("container-attribute-target")
                         .filter("host"::equalsIgnoreCase)
                         .isPresent();
         Node where =
                 node.launcher()
-                        .filter(_ -> isOfHost)
+                        .filter(_ -> usesHostAttribute)
                         .flatMap(decided.assignment::node)
                         .orElse(node);
         String numbered =
