@@ -127,16 +127,22 @@ public final class ClusterSetup {
         return Path.of(System.getProperty("systole.home"), "proof/hosts/target/hosts", test);
     }
 
-    /// Installs on a new host what it needs besides the distribution's packages.
-    private void install(Host host) {
+    /// Installs on a new host what it needs besides the distribution's packages, but no configuration of the cluster.
+    public void installSystem(Host host) {
         // The machine that runs the tests may itself have been in a cluster.
         host.run("rm -rf /var/lib/pacemaker/*/* /var/lib/corosync/* /var/log/pacemaker/*");
         host.receive(Path.of(ClusterSetup.class.getResource("/disk").getPath()), "/");
         host.write("/etc/hosts", "127.0.0.1 localhost\n" + nodes("%1$s %2$s"));
-        host.write("/etc/corosync/corosync.conf", corosyncConfiguration());
-        host.write("/var/lib/pacemaker/cib/cib.xml", firstDocument());
         host.run("bash /usr/local/sbin/install-cluster");
         if (!isTextbook) host.run("ln -s /shared/disks /vms");
+    }
+
+    private void install(Host host) {
+        installSystem(host);
+        host.write("/etc/corosync/corosync.conf", corosyncConfiguration());
+        String cib = "/var/lib/pacemaker/cib/cib.xml";
+        host.write(cib, firstDocument());
+        host.run("chown hacluster:haclient %1$s; chmod 600 %1$s".formatted(cib));
         Optional<Path> directory = Scheduler.directory();
         if (installed.isPresent()) {
             Packages.install(host, installed.get());

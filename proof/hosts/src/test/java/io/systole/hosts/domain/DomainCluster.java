@@ -30,7 +30,7 @@ public final class DomainCluster implements AutoCloseable {
     public static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /// The guests ignore a request to shut down, and libvirt can't know that `/vms` is the same everywhere.
-    private static final String PARAMETERS =
+    public static final String PARAMETERS =
             "--param force_stop=true --param migration_transport=tcp --param migrate_options=--unsafe";
 
     private final Cluster cluster;
@@ -78,12 +78,8 @@ public final class DomainCluster implements AutoCloseable {
         return hosts().stream().filter(Host::isOn).findFirst().orElseThrow();
     }
 
-    /// Makes a guest, and starts it with libvirt alone. `make-guest` says what its name means.
     public WritingGuest define(String name, Host host) {
-        host.run(
-                "make-guest %1$s && virsh define /shared/%1$s.xml && virsh start %1$s"
-                        .formatted(name));
-        return new WritingGuest(cluster, name);
+        return WritingGuest.define(cluster, name, host);
     }
 
     /// `systole add`

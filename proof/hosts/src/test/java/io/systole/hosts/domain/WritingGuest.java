@@ -25,7 +25,7 @@ public final class WritingGuest {
     private int images;
 
     /// The guest has just been started for the first time.
-    WritingGuest(Cluster cluster, String name) {
+    private WritingGuest(Cluster cluster, String name) {
         this.cluster = cluster;
         this.name = name;
         this.writes = new WriteJudge(cluster.shared(), name);
@@ -36,6 +36,14 @@ public final class WritingGuest {
         if (tpm.startsWith("no key") || marks.isEmpty() == name.contains("-uefi"))
             throw new IllegalStateException(
                     "%s begins with the TPM '%s' and the marks %s".formatted(name, tpm, marks));
+    }
+
+    /// Makes a guest, and starts it with libvirt alone. `make-guest` says what its name means.
+    public static WritingGuest define(Cluster cluster, String name, Host host) {
+        host.run(
+                "make-guest %1$s && virsh define /shared/%1$s.xml && virsh start %1$s"
+                        .formatted(name));
+        return new WritingGuest(cluster, name);
     }
 
     public String name() {

@@ -103,6 +103,13 @@ public final class Host {
                 });
     }
 
+    /// Cuts the power, and discards all that the host has written to its disk.
+    public synchronized void replaceDisk() {
+        cutPower();
+        String disk = "/proc/%d/root/mnt/%s/".formatted(allHosts, name);
+        Command.run(List.of("rm", "-rf", disk + "written", disk + "work")).expectSuccess();
+    }
+
     /// When its power was cut, for whatever reason.
     public List<Instant> powerCuts() {
         return List.copyOf(powerCuts);
