@@ -33,7 +33,7 @@ record Balancer(
     private ClusterReply requestMove() {
         Element document = cluster.document();
         if (!AutoBalance.isOn(document) || !isCoordinator.test(document))
-            return ClusterReply.ACCEPTED;
+            return ClusterReply.accepted();
         var now =
                 new Snapshot(
                         document,
@@ -41,7 +41,7 @@ record Balancer(
                         named -> named.orElse(Policy.PACEMAKER),
                         cluster.reports());
         Optional<BalanceMove> move = AutoBalance.due(ClusterView.of(now));
-        if (move.isEmpty()) return ClusterReply.ACCEPTED;
+        if (move.isEmpty()) return ClusterReply.accepted();
         ClusterReply reply = cluster.change(document, move.get().in(now, Optional.empty()));
         if (reply.isAccepted())
             log.accept("Load balancing moves %s.".formatted(move.get().sentence()));

@@ -32,7 +32,7 @@ record RequestDriver(
     private ClusterReply takeStep() {
         Element document = cluster.document();
         if (!isCoordinator.test(document) || !PendingChanges.hasUnfinishedRequests(document))
-            return ClusterReply.ACCEPTED;
+            return ClusterReply.accepted();
         var view =
                 ClusterView.of(
                         new Snapshot(
@@ -42,6 +42,6 @@ record RequestDriver(
                                 cluster.reports()));
         return PendingChanges.due(view)
                 .map(due -> cluster.change(document, due))
-                .orElse(ClusterReply.ACCEPTED);
+                .orElse(ClusterReply.accepted());
     }
 }

@@ -114,7 +114,7 @@ class RequestDriverTest {
 
     private void change(UnaryOperator<Element> change) {
         assertEquals(
-                ClusterReply.ACCEPTED,
+                ClusterReply.accepted(),
                 cluster.change(cluster.document(), change.apply(cluster.document())));
         cluster.runTo(cluster.now().plus(Duration.ofMinutes(5)));
     }

@@ -5,12 +5,15 @@ import java.util.function.Consumer;
 
 /// The cluster's reply to a change, a fencing, a clean-up or a reboot: accepted, or refused with a reason.
 public sealed interface ClusterReply {
-    ClusterReply ACCEPTED = new Accepted();
 
     record Accepted() implements ClusterReply {}
 
     /// @param reason for the operator, to be used within a sentence
     record Refused(String reason) implements ClusterReply {}
+
+    static ClusterReply accepted() {
+        return new Accepted();
+    }
 
     default boolean isAccepted() {
         return this instanceof Accepted;

@@ -110,7 +110,7 @@ final class FakeCluster implements Cluster, PastCibs {
         if (!CibValues.hasSameConfiguration(basis, document))
             return new ClusterReply.Refused("it has changed meanwhile");
         publish(CibVersion.of(document).next().applyTo(changed));
-        return ClusterReply.ACCEPTED;
+        return ClusterReply.accepted();
     }
 
     /// Notes who it was, as Pacemaker does.
@@ -135,13 +135,13 @@ final class FakeCluster implements Cluster, PastCibs {
     @Override
     public ClusterReply fence(NodeName host, FenceAction action) {
         deeds.add("fence " + host);
-        return ClusterReply.ACCEPTED;
+        return ClusterReply.accepted();
     }
 
     @Override
     public ClusterReply confirmOff(NodeName host) {
         deeds.add("confirm " + host);
-        return ClusterReply.ACCEPTED;
+        return ClusterReply.accepted();
     }
 
     @Override
@@ -172,7 +172,7 @@ final class FakeCluster implements Cluster, PastCibs {
     public ClusterReply cleanUp(String resource) {
         duringCleanUp.run();
         deeds.add("clean up " + resource);
-        return ClusterReply.ACCEPTED;
+        return ClusterReply.accepted();
     }
 
     @Override

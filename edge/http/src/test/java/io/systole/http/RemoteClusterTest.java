@@ -51,7 +51,7 @@ class RemoteClusterTest {
 
             Element basis = remote.document();
             Element changed = CibValues.withOption(basis, "cluster-name", "bureau");
-            assertEquals(ClusterReply.ACCEPTED, remote.change(basis, changed));
+            assertEquals(ClusterReply.accepted(), remote.change(basis, changed));
             assertEquals("bureau", CibValues.option(remote.document(), "cluster-name").get());
             assertTrue(
                     remote.change(basis, changed)
@@ -165,7 +165,8 @@ class RemoteClusterTest {
             String refusal = remote.cleanUp("web").refusal().orElseThrow();
             assertTrue(refusal.contains("can start web twice"), refusal);
             assertEquals(List.of(), server.cluster.deeds);
-            assertEquals(ClusterReply.ACCEPTED, remote.cleanUpDespiteRisk("web", Optional.empty()));
+            assertEquals(
+                    ClusterReply.accepted(), remote.cleanUpDespiteRisk("web", Optional.empty()));
             assertEquals(List.of("clean up web"), server.cluster.deeds);
         }
     }

@@ -255,26 +255,26 @@ public final class SimulatedCluster implements Cluster {
         if (!CibValues.hasSameConfiguration(basis, document.current()))
             return new ClusterReply.Refused("the configuration has changed meanwhile");
         if (CibValues.hasSameConfiguration(document.current(), changed))
-            return ClusterReply.ACCEPTED;
+            return ClusterReply.accepted();
         Element status = document.current().child("status").orElseGet(() -> Element.of("status"));
         document.configure(
                 document.current().withChildren(CibValues.withStatus(changed, status).children()));
         controller.changed();
-        return ClusterReply.ACCEPTED;
+        return ClusterReply.accepted();
     }
 
     @Override
     public ClusterReply cleanUp(String resource) {
         hosts.keySet().forEach(host -> forget(resource, host));
         controller.changed();
-        return ClusterReply.ACCEPTED;
+        return ClusterReply.accepted();
     }
 
     @Override
     public ClusterReply cleanUp(String resource, NodeName host) {
         forget(resource, host);
         controller.changed();
-        return ClusterReply.ACCEPTED;
+        return ClusterReply.accepted();
     }
 
     void forget(String resource, NodeName host) {
@@ -289,14 +289,14 @@ public final class SimulatedCluster implements Cluster {
         if (!resources.hasFenceDevice())
             return new ClusterReply.Refused("there is no fence device");
         membership.fence(host, action.name().toLowerCase(Locale.ROOT), _ -> {});
-        return ClusterReply.ACCEPTED;
+        return ClusterReply.accepted();
     }
 
     @Override
     public ClusterReply confirmOff(NodeName host) {
         if (membership.isMember(host)) return new ClusterReply.Refused(host + " is online");
         membership.confirmOff(host);
-        return ClusterReply.ACCEPTED;
+        return ClusterReply.accepted();
     }
 
     @Override
@@ -377,6 +377,6 @@ public final class SimulatedCluster implements Cluster {
     @Override
     public ClusterReply reboot(NodeName host) {
         membership.reboot(host);
-        return ClusterReply.ACCEPTED;
+        return ClusterReply.accepted();
     }
 }

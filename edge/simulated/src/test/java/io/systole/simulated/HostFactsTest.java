@@ -475,7 +475,7 @@ class HostFactsTest {
 
     private void change(UnaryOperator<Element> edit) {
         assertEquals(
-                ClusterReply.ACCEPTED,
+                ClusterReply.accepted(),
                 cluster.change(cluster.document(), edit.apply(cluster.document())));
     }
 

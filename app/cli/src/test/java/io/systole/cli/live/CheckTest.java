@@ -248,7 +248,7 @@ class CheckTest extends SimulatedCommands {
         var operated =
                 new OperatedCluster(
                         port, new SimulatedClusterTime(cluster), _ -> Policy.CONTINUITY);
-        assertEquals(ClusterReply.ACCEPTED, operated.dismissFailedChecks("domU1"));
+        assertEquals(ClusterReply.accepted(), operated.dismissFailedChecks("domU1"));
         assertEquals(List.of(), FailedCheckNotes.noted(cluster.document()));
     }
 

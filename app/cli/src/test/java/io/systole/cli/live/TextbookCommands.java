@@ -44,7 +44,7 @@ abstract class TextbookCommands extends SimulatedCommands {
 
     void change(UnaryOperator<Element> change) {
         assertEquals(
-                ClusterReply.ACCEPTED,
+                ClusterReply.accepted(),
                 cluster.change(cluster.document(), change.apply(cluster.document())));
         pass(60);
     }

@@ -133,7 +133,7 @@ class UnknownReportsTest extends SimulatedCommands {
                                 ? new Reported.Unknown<>("no fencer")
                                 : cluster.fencings());
         // As by a server: the request is accepted, and nothing comes of it.
-        answers.put("fence", () -> ClusterReply.ACCEPTED);
+        answers.put("fence", ClusterReply::accepted);
         assertNotEquals(0, type("fence xen2 --yes --timeout 30s"), () -> out + err);
         assertReported("Whether it has worked is not known");
         assertFalse(out.contains("was fenced"), out);

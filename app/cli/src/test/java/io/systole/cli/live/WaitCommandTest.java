@@ -36,7 +36,7 @@ class WaitCommandTest extends TextbookCommands {
     /// As another tool would, and without letting time pass.
     private void changeNow(UnaryOperator<Element> change) {
         assertEquals(
-                ClusterReply.ACCEPTED,
+                ClusterReply.accepted(),
                 cluster.change(cluster.document(), change.apply(cluster.document())));
     }
 

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 final class AgentDiagnostic {
     private static final String LIBVIRTS_DIRECTORY = "/etc/libvirt/qemu/";
     private static final Duration SHORTEST_STOP = Duration.ofSeconds(60);
-    private static final Duration ADVISED_STOP = Duration.ofSeconds(180);
+    private static final Duration ADVISED_STOP = Duration.ofMinutes(3);
 
     private AgentDiagnostic() {}
 

@@ -169,7 +169,7 @@ public final class OperatedCluster {
         for (int attempt = 1; ; attempt++) {
             Element basis = document();
             Element changed = FailedCheckNotes.without(basis, resource);
-            if (CibValues.hasSameConfiguration(basis, changed)) return ClusterReply.ACCEPTED;
+            if (CibValues.hasSameConfiguration(basis, changed)) return ClusterReply.accepted();
             // The clean-up itself changes the configuration: Pacemaker sets last-lrm-refresh.
             ClusterReply reply = change(basis, changed);
             if (reply.isAccepted() || attempt == RequestSubmission.ATTEMPTS) return reply;

@@ -107,7 +107,7 @@ record FencingRoutes(Cluster cluster, ClusterFeed feed) {
         var answer =
                 new CompletableFuture<ClusterReply>()
                         .completeOnTimeout(
-                                ClusterReply.ACCEPTED, REFUSAL_SECONDS, TimeUnit.SECONDS);
+                                ClusterReply.accepted(), REFUSAL_SECONDS, TimeUnit.SECONDS);
         Thread.ofVirtual()
                 .start(() -> {
                     ClusterReply reply = cluster.fence(host, action);

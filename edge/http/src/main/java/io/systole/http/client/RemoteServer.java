@@ -130,7 +130,7 @@ public final class RemoteServer implements AutoCloseable {
     }
 
     private ClusterReply reply(HttpResponse<String> response) {
-        if (response.statusCode() < FAILURE) return ClusterReply.ACCEPTED;
+        if (response.statusCode() < FAILURE) return ClusterReply.accepted();
         record Problem(String detail, Optional<String> remedy) {}
         var problem = parsed(response.body(), Problem.class);
         String reason = problem.detail() + problem.remedy().map(it -> " " + it).orElse("");

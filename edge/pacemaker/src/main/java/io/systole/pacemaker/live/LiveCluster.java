@@ -152,7 +152,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
             Element now = document();
             if (!CibValues.hasSameConfiguration(basis, now))
                 return new ClusterReply.Refused("the configuration has changed meanwhile");
-            if (CibValues.hasSameConfiguration(now, changed)) return ClusterReply.ACCEPTED;
+            if (CibValues.hasSameConfiguration(now, changed)) return ClusterReply.accepted();
             CibVersion own = CibVersion.of(now);
             CibVersion version = tools.versionForPatch(now);
             if (version.next().compareTo(own.next()) < 0)
@@ -169,7 +169,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
                         version.next().applyTo(configurationOnly(now, changed)),
                         user);
                 latest.await(it -> CibVersion.of(it).compareTo(version.next()) >= 0, ARRIVAL);
-                return ClusterReply.ACCEPTED;
+                return ClusterReply.accepted();
             } catch (ToolException problem) {
                 if (problem.reason() != Reason.OUTDATED)
                     return new ClusterReply.Refused(
@@ -214,7 +214,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     public ClusterReply fence(NodeName host, FenceAction action, Duration timeout) {
         checkMayChange();
         return CompletableFuture.supplyAsync(() -> fence(host, action), Thread::startVirtualThread)
-                .completeOnTimeout(ClusterReply.ACCEPTED, timeout.toSeconds(), TimeUnit.SECONDS)
+                .completeOnTimeout(ClusterReply.accepted(), timeout.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
 
@@ -349,7 +349,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         guard.run();
         try {
             request.make();
-            return ClusterReply.ACCEPTED;
+            return ClusterReply.accepted();
         } catch (ToolException problem) {
             return new ClusterReply.Refused(problem.getMessage());
         } finally {
