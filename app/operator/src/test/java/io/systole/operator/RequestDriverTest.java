@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/// A daemon on each host of a rehearsed cluster.
+/// A daemon on each host of a simulated cluster.
 class RequestDriverTest {
     private final SimulatedCluster cluster =
             new SimulatedCluster(founding(), SimulatedCluster.Setup.usual(1));

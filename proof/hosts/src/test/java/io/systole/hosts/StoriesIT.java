@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// Each story must end with the same operations on real hosts as in the rehearsed cluster.
+/// Each story must end with the same operations on real hosts as in the simulated cluster.
 @RealHosts
 class StoriesIT {
     private static final Path STORIES =

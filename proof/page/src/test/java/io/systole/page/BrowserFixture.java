@@ -47,9 +47,9 @@ abstract class BrowserFixture {
         return chromium.open(errors);
     }
 
-    Page open(SimulatedServer rehearsal) {
+    Page open(SimulatedServer simulation) {
         Page page = open();
-        page.navigate(rehearsal.url());
+        page.navigate(simulation.url());
         text(page, "Protected.").waitFor();
         // The hosts boot first.
         text(page, "The cluster can lose").waitFor();

@@ -85,7 +85,7 @@ final class SimulatedServer implements AutoCloseable {
         return Main.run(words.toArray(String[]::new));
     }
 
-    /// Ends the rehearsal, and tells what the VMs have gone through.
+    /// Ends the simulation, and returns what the VMs have gone through.
     MaintenanceSummary end() {
         keyboard.typed("quit");
         return summary.join();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/// The journal of a rehearsed cluster in which a host was drained an hour ago.
+/// The journal of a simulated cluster in which a host was drained an hour ago.
 class HistoryCommandTest {
     @TempDir private Path directory;
     private final StringWriter out = new StringWriter();

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 
-/// Types commands at a rehearsed cluster: domU1 runs on xen1, domU2 on xen2 and depends on domU1.
+/// Types commands at a simulated cluster: domU1 runs on xen1, domU2 on xen2 and depends on domU1.
 abstract class SimulatedCommands {
     static final NodeName XEN1 = new NodeName("xen1");
     static final NodeName XEN2 = new NodeName("xen2");
@@ -81,8 +81,8 @@ abstract class SimulatedCommands {
     }
 
     /// The way to it.
-    ClusterAccess access(ClusterAccess rehearsed) {
-        return rehearsed;
+    ClusterAccess access(ClusterAccess simulated) {
+        return simulated;
     }
 
     /// Returns the exit code.

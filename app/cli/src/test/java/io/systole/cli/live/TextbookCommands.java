@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 
-/// Types commands at a rehearsed cluster of three hosts: web runs on kvm1, db and the group front on kvm2, mail on kvm3. Each host
+/// Types commands at a simulated cluster of three hosts: web runs on kvm1, db and the group front on kvm2, mail on kvm3. Each host
 /// has a fence device that is banned from it, and db needs the cloned storage.
 abstract class TextbookCommands extends SimulatedCommands {
     static final NodeName KVM1 = new NodeName("kvm1");

@@ -60,8 +60,8 @@ class UnknownReportsTest extends SimulatedCommands {
     private boolean areToolsBroken;
 
     @Override
-    ClusterAccess access(ClusterAccess rehearsed) {
-        if (!areToolsBroken) return rehearsed;
+    ClusterAccess access(ClusterAccess simulated) {
+        if (!areToolsBroken) return simulated;
         var live = new LiveAccess((_, _) -> new Programs.Result(1, "", "broken"));
         return (ClusterAccess)
                 Proxy.newProxyInstance(
@@ -69,7 +69,7 @@ class UnknownReportsTest extends SimulatedCommands {
                         new Class<?>[] {ClusterAccess.class},
                         (_, method, arguments) ->
                                 method.invoke(
-                                        method.getName().equals("schedulers") ? live : rehearsed,
+                                        method.getName().equals("schedulers") ? live : simulated,
                                         arguments));
     }
 

@@ -161,7 +161,7 @@ final class PreferenceOnlyMoves {
                         .distinct()
                         .flatMap(it -> context.constraints.locations(it).stream())
                         .filter(it -> !it.isStanding())
-                        .flatMap(it -> it.wishes().stream())
+                        .flatMap(it -> it.nodeScores().stream())
                         .toList();
         return points(nodeScores, target) > points(nodeScores, home);
     }

@@ -104,7 +104,7 @@ final class NodePreferences {
         var all = own.copy();
         for (Location location : constraints.locations(group)) {
             if (!location.appliesTo(placements.nextRole(source))) continue;
-            for (Location.NodeScore nodeScore : location.wishes())
+            for (Location.NodeScore nodeScore : location.nodeScores())
                 all.add(
                         nodeScore.node(),
                         Score.ZERO,

@@ -100,7 +100,7 @@ public final class ConstraintIndex {
     public List<String> bans(Primitive resource, Node from) {
         var ids = new LinkedHashSet<String>();
         for (Location location : locations(resource))
-            if (location.wishes().contains(new Location.NodeScore(from, Score.MINUS_INFINITY)))
+            if (location.nodeScores().contains(new Location.NodeScore(from, Score.MINUS_INFINITY)))
                 ids.add(location.id());
         return List.copyOf(ids);
     }
@@ -143,7 +143,7 @@ public final class ConstraintIndex {
     /// Returns the sum of the scores that [#locations] gives a node; empty if none names it.
     public Optional<Score> score(Resource resource, Node node) {
         return locations(resource).stream()
-                .flatMap(it -> it.wishes().stream())
+                .flatMap(it -> it.nodeScores().stream())
                 .filter(it -> it.node() == node)
                 .map(Location.NodeScore::score)
                 .reduce(Score::plus);

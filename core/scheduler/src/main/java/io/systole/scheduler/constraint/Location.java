@@ -16,13 +16,13 @@ public record Location(
         Resource resource,
         Role role,
         ResourceDiscovery discovery,
-        List<NodeScore> wishes,
+        List<NodeScore> nodeScores,
         boolean isStanding) {
     /// The score for one node.
     public record NodeScore(Node node, Score score) {}
 
     public Location {
-        wishes = List.copyOf(wishes);
+        nodeScores = List.copyOf(nodeScores);
     }
 
     /// Whether it applies to a resource that will have this role.

@@ -104,7 +104,7 @@ record ConstraintEffectReader(DecidedPlan decided) {
         var origins = new LocationOrigins(decided);
         for (Location location : decided.index.all().locations()) {
             ConstraintEffects.Source source = origins.source(location.id());
-            for (Location.NodeScore nodeScore : location.wishes())
+            for (Location.NodeScore nodeScore : location.nodeScores())
                 if (nodeScore.score().isNegative()
                         || source != ConstraintEffects.Source.ADMINISTRATOR)
                     found.add(

@@ -78,7 +78,7 @@ final class LocationOrigins {
                         new Reason.Confined(
                                         resource.plainName(),
                                         it.id(),
-                                        it.wishes().stream()
+                                        it.nodeScores().stream()
                                                 .filter(nodeScore ->
                                                         !nodeScore.score().isNegative())
                                                 .map(nodeScore -> nodeScore.node().name())
@@ -91,7 +91,7 @@ final class LocationOrigins {
     List<Cause> unmet(Resource resource, Node node) {
         var found = new ArrayList<Cause>();
         for (Location location : index.locations(resource))
-            if (location.wishes().stream()
+            if (location.nodeScores().stream()
                             .noneMatch(nodeScore ->
                                     nodeScore.node() == node || nodeScore.score().isNegative())
                     && index.definition(location.id()).orElse(null)

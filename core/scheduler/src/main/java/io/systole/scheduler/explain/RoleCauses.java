@@ -116,7 +116,7 @@ final class RoleCauses {
         for (var score : reported.isEmpty() ? List.of(score(decided, instance, node)) : reported)
             found.add(score.asLeaf());
         for (Location location : decided.index.locations(instance))
-            for (Location.NodeScore nodeScore : location.wishes()) {
+            for (Location.NodeScore nodeScore : location.nodeScores()) {
                 if (location.role() != Role.PROMOTED || nodeScore.node() != node) continue;
                 var part = new ScorePart(ScorePart.Kind.LOCATION, location.id(), nodeScore.score());
                 found.add(

@@ -59,7 +59,7 @@ final class LocationScores {
     private void add(Resource resource, Location location, Weight weight) {
         if (!location.appliesTo(builder.situation().of(resource).requestedRole())) return;
         NodeScores table = builder.of(resource);
-        for (Location.NodeScore nodeScore : location.wishes()) {
+        for (Location.NodeScore nodeScore : location.nodeScores()) {
             var node = nodeScore.node();
             Score score = weight == Weight.FULL ? nodeScore.score() : Score.ZERO;
             table.add(node, Score.ZERO, score, Cause.LOCATION, location.id());

@@ -125,7 +125,7 @@ public final class RoleChoice {
 
     private void addLocationScore(Resource instance, Location location, Node node) {
         if (location.role() != Role.PROMOTED) return;
-        for (Location.NodeScore nodeScore : location.wishes()) {
+        for (Location.NodeScore nodeScore : location.nodeScores()) {
             if (nodeScore.node() != node) continue;
             setPriority(instance, priority(instance).plus(nodeScore.score()));
             return;

@@ -44,17 +44,17 @@ public final class AdministrationChaos {
     /// @param time after which no new round begins. Its second half is played with the other number of hosts.
     /// @return broken promises, each with its seed and the directory of its logs
     public static List<String> play(long seed, Duration time) throws IOException {
-        var torment = new AdministrationChaos(false);
-        torment.rounds(seed, time.dividedBy(2));
-        if (time.isPositive()) torment.rounds(seed + 1, time.dividedBy(2));
-        return torment.report();
+        var chaos = new AdministrationChaos(false);
+        chaos.rounds(seed, time.dividedBy(2));
+        if (time.isPositive()) chaos.rounds(seed + 1, time.dividedBy(2));
+        return chaos.report();
     }
 
     /// One round for a busy machine: its host goes down only when Systole has caught up, and no loss is excused.
     public static List<String> playPatiently(long seed) throws IOException {
-        var torment = new AdministrationChaos(true);
-        torment.rounds(seed, Duration.ZERO);
-        return torment.report();
+        var chaos = new AdministrationChaos(true);
+        chaos.rounds(seed, Duration.ZERO);
+        return chaos.report();
     }
 
     private List<String> report() {

@@ -31,11 +31,11 @@ public final class Chaos {
     /// @param time after which no new round begins. Its second half is played with the other number of hosts.
     /// @return broken promises, each with its seed and the directory of its logs
     public static List<String> play(long seed, Duration time) throws IOException {
-        var torment = new Chaos();
-        torment.rounds(seed, time.dividedBy(2));
-        if (time.isPositive()) torment.rounds(seed + 1, time.dividedBy(2));
-        System.out.println(torment.score);
-        return torment.findings;
+        var chaos = new Chaos();
+        chaos.rounds(seed, time.dividedBy(2));
+        if (time.isPositive()) chaos.rounds(seed + 1, time.dividedBy(2));
+        System.out.println(chaos.score);
+        return chaos.findings;
     }
 
     private void rounds(long first, Duration time) throws IOException {
@@ -97,7 +97,7 @@ public final class Chaos {
         boolean isUsable = problems.isEmpty();
         problems.addAll(untruths);
         if (problems.isEmpty()) return true;
-        Path records = cluster.save("torment-" + seed);
+        Path records = cluster.save("chaos-" + seed);
         problems.forEach(problem -> System.out.println("  BROKEN: " + problem));
         findings.add("-Dseed=%d (%s): %s".formatted(seed, records, String.join("; ", problems)));
         return isUsable;

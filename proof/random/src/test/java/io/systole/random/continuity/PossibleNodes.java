@@ -68,7 +68,7 @@ final class PossibleNodes {
         for (ScoreChange change : facts.situation().scoreChanges())
             if (change.resource() == resource) return true;
         for (Location location : facts.constraints().locations(resource)) {
-            for (var preference : location.wishes())
+            for (var preference : location.nodeScores())
                 if (preference.node() == node && preference.score().isNegative()) return true;
             boolean isExclusive = location.discovery() == ResourceDiscovery.EXCLUSIVE;
             if (isExclusive) return true;
