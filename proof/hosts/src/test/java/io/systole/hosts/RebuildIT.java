@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Test;
 class RebuildIT {
     private static final String GUEST = "writer-tpm";
 
-    /// In place of the distribution's units for libvirt and ssh, whose packages would start them on the machine.
+    /// In place of the distribution's units for libvirt and ssh, whose packages would start them on the machine. The
+    /// sockets of Debian 13 are masked, because libvirt refuses `--listen` beside them.
     private static final String UNITS =
             """
             cd /etc/systemd/system
@@ -41,6 +42,7 @@ class RebuildIT {
                 [Service] Type=notify 'ExecStart=/usr/sbin/libvirtd --listen' KillMode=process >libvirtd.service
             printf '%s\\n' [Service] ExecStart=/usr/local/sbin/ssh-server >ssh-server.service
             echo [Unit] >virt-guest-shutdown.target
+            for socket in libvirtd{,-ro,-admin}.socket; do ln -sf /dev/null $socket; done
             """;
 
     private final ClusterSetup setup = ClusterSetup.textbook("xen1", "xen2");
