@@ -3,7 +3,6 @@ package io.systole.http.api;
 import io.systole.control.balance.BalanceMove;
 import io.systole.control.balance.BalancePlan;
 import io.systole.control.edit.ResourceSettings;
-import io.systole.control.report.LoadReport;
 import io.systole.control.view.ClusterView;
 import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.api.Route.Verb;
@@ -35,7 +34,7 @@ final class BalanceRoutes {
             throws InterruptedException {
         return executor.cached(
                 view.document(),
-                "balance " + view.snapshot().hostReports(LoadReport.TYPE),
+                "balance " + view.snapshot().reports().attributes(),
                 () -> BalancePlan.of(view, BalancePlan.MOST_MOVES, Set.of()));
     }
 
