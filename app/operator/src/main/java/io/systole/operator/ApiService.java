@@ -99,7 +99,7 @@ final class ApiService {
                         cluster,
                         List.of(new Listener.UnixSocket(socket)),
                         new PeerAuthenticator(users, password -> isProof(password, peers)));
-        // Whoever may write to the socket may call the API: root and the group haclient.
+        // Write access to the socket grants access to the API: root and the group haclient.
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
         return server;
     }

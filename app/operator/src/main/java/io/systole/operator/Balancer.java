@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /// The task of `systoled` for `balance=auto`: on the DC, it requests a migration that relieves an overloaded host.
 record Balancer(
         Cluster cluster,
-        Predicate<Element> isCoordinator,
+        Predicate<Element> isDc,
         InstantSource clock,
         TaskStatus status,
         Consumer<String> log) {
@@ -32,8 +32,7 @@ record Balancer(
 
     private ClusterReply requestMove() {
         Element document = cluster.document();
-        if (!AutoBalance.isOn(document) || !isCoordinator.test(document))
-            return ClusterReply.accepted();
+        if (!AutoBalance.isOn(document) || !isDc.test(document)) return ClusterReply.accepted();
         var now =
                 new Snapshot(
                         document,

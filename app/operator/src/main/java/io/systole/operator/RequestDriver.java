@@ -17,9 +17,9 @@ import java.util.function.Predicate;
 /// A request's progress is in the CIB, so any host could continue the request, but only the DC does. While the DC changes, two
 /// hosts may try for a moment. Then the CIB change of the slower host is refused.
 ///
-/// @param isCoordinator whether this host is the DC according to a CIB
+/// @param isDc whether this host is the DC according to a CIB
 record RequestDriver(
-        Cluster cluster, Predicate<Element> isCoordinator, InstantSource clock, TaskStatus status) {
+        Cluster cluster, Predicate<Element> isDc, InstantSource clock, TaskStatus status) {
     /// Takes the next step, if one is due. To be called after each change, and from time to time.
     void step() {
         if (takeStep() instanceof ClusterReply.Refused(var reason))
@@ -31,7 +31,7 @@ record RequestDriver(
 
     private ClusterReply takeStep() {
         Element document = cluster.document();
-        if (!isCoordinator.test(document) || !PendingChanges.hasUnfinishedRequests(document))
+        if (!isDc.test(document) || !PendingChanges.hasUnfinishedRequests(document))
             return ClusterReply.accepted();
         var view =
                 ClusterView.of(

@@ -12,7 +12,7 @@ public interface Authenticator {
     String DAEMON = User.DAEMON;
 
     /// Rejects all users.
-    Authenticator NOBODY =
+    Authenticator REJECT_ALL =
             new Authenticator() {
                 @Override
                 public Optional<UserRole> withPassword(String user, String password) {

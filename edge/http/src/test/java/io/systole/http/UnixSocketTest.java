@@ -100,7 +100,7 @@ class UnixSocketTest {
                         "test",
                         Optional::empty);
         var socket = new Listener.UnixSocket(directory.resolve("api.sock"));
-        var server = ApiServer.start(served, List.of(socket), Authenticator.NOBODY);
+        var server = ApiServer.start(served, List.of(socket), Authenticator.REJECT_ALL);
         server.listen(new Listener.Loopback(0));
         int port = server.port();
         var loopback = InetAddress.getLoopbackAddress();

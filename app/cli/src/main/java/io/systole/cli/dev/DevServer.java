@@ -35,7 +35,7 @@ public final class DevServer implements AutoCloseable {
                                 title,
                                 Optional::empty),
                         List.of(new Listener.Loopback(port)),
-                        Authenticator.NOBODY);
+                        Authenticator.REJECT_ALL);
         cluster.begin();
     }
 

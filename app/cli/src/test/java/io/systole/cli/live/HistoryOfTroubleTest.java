@@ -156,7 +156,7 @@ class HistoryOfTroubleTest extends SimulatedCommands {
                                 "test",
                                 Optional::empty),
                         List.of(new Listener.Loopback(0)),
-                        Authenticator.NOBODY)) {
+                        Authenticator.REJECT_ALL)) {
             for (String source : List.of(journal, " --server http://127.0.0.1:" + server.port())) {
                 type("history db" + source);
                 assertTrue(line(host + " was lost;").contains("db"), out);

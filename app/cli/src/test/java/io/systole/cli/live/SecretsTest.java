@@ -74,7 +74,7 @@ class SecretsTest extends SimulatedCommands {
                                 "test",
                                 Optional::empty),
                         List.of(new Listener.Loopback(0)),
-                        Authenticator.NOBODY);
+                        Authenticator.REJECT_ALL);
     }
 
     @AfterEach

@@ -114,7 +114,8 @@ class UnknownReportsTest extends SimulatedCommands {
                         "test",
                         Optional::empty);
         try (var server =
-                ApiServer.start(served, List.of(new Listener.Loopback(0)), Authenticator.NOBODY)) {
+                ApiServer.start(
+                        served, List.of(new Listener.Loopback(0)), Authenticator.REJECT_ALL)) {
             assertEquals(0, type("history --server http://127.0.0.1:" + server.port()), () -> err);
             assertTrue(err.contains("the fencing history can't be read (no fencer)"), err);
         }

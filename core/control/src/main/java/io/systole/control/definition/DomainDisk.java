@@ -72,7 +72,7 @@ record DomainDisk(Element element) {
     }
 
     /// Returns three descriptions of the image, in increasing detail. A message about two disks uses the first description that
-    /// tells them apart.
+    /// distinguishes them.
     List<String> labels() {
         return List.of(
                 image(),

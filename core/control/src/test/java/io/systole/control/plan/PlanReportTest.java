@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// The plan tells what follows from a what-if, to the end.
+/// The plan shows all transitions that follow from a what-if.
 class PlanReportTest {
     private static final NodeName XEN1 = new NodeName("xen1");
     private static final NodeName XEN2 = new NodeName("xen2");

@@ -123,7 +123,7 @@ public final class PostponedMigrations {
                 && (!source.shuttingDown() || delaysShutdown());
     }
 
-    /// Whether a drain, a ban or a pin has requested the move. Nobody waits for any other move.
+    /// Whether a drain, a ban or a pin has requested the move. No operator waits for other moves.
     private boolean isRequested(Primitive vm) {
         var assignment = analysis.assignment();
         return situation.of(source(vm)).isDrained()
