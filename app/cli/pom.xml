@@ -15,11 +15,6 @@
   <name>Systole · app/cli</name>
   <description>The command line: one file per command.</description>
 
-  <properties>
-    <!-- Tests replace the standard streams: so no threads. -->
-    <tests.parallel>false</tests.parallel>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>
@@ -133,17 +128,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- To share the tests among processes, Surefire loads their classes in Maven's own JVM. An older one can't. -->
-    <profile>
-      <id>two-test-processes</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <forkCount>2</forkCount>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("replaces the standard streams")
 class AlgorithmPageTest {
     private static final Pattern EXAMPLE =
             Pattern.compile("\\$ bin/systole (.*) \\| grep -E '(.*)'\n([^`]*)");

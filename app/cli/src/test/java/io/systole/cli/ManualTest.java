@@ -22,9 +22,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
 /// The manual can't go stale: its links lead somewhere, and its examples print what they show.
+@Isolated("replaces the standard streams and the time zone")
 class ManualTest {
     /// A block marked `checked` runs from the clone. One marked with an example's name runs in `systole dev`, optionally `after` a
     /// command that is not shown.

@@ -15,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// What a shell and `man` get of the commands' definitions.
+@Isolated("runs a script that it writes: a process started meanwhile would keep that file busy")
 class ShellSupportTest {
     /// Answers as `systole __names` would.
     private static final String SYSTOLE =

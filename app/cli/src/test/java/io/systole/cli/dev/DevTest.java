@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
+@Isolated("replaces the standard streams")
 class DevTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

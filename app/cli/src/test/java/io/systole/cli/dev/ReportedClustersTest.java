@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clusters that people reported, run on simulated hosts.
+@Isolated("replaces the standard streams")
 class ReportedClustersTest {
     private static final Path REPORTS =
             Path.of(System.getProperty("systole.home", "../.."))

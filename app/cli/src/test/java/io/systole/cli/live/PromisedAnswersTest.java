@@ -25,11 +25,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A script gets the exit codes and JSON fields that it got before, and its commands write the same into the configuration.
 /// `answers.txt` has commands that are typed one after the other. `FAULT` is no command, but an event in the cluster.
+@Isolated("replaces the standard streams")
 class PromisedAnswersTest extends SimulatedCommands {
     /// In a command, NUMBER is the first number that the one before it has told.
     private static final Pattern NUMBER = Pattern.compile("\"number\": \"([^\"]+)\"");

@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Runs `systole simulate` in this process, on a copy of the founding example that a test may change.
+@Isolated("replaces the standard streams")
 abstract class SimulateFixture {
     @TempDir Path directory = Path.of("");
 
