@@ -154,6 +154,18 @@ class ApiTest {
         assertTrue(server.get("/v1/configuration").body().contains("bureau"));
     }
 
+    @Test
+    void aMaintenanceRunTakesLongerThanItsDrainBecauseVmsMoveBack() throws Exception {
+        long drain = plannedSeconds("{\"drain\":[\"kvm1\"]}");
+        long run = plannedSeconds("{\"maintain\":[\"kvm1\"]}");
+        assertTrue(run > drain, run + " s for the run, " + drain + " s for its drain");
+    }
+
+    private long plannedSeconds(String request) throws Exception {
+        var plan = TestServer.json(server.send("POST", "/v1/plan", request));
+        return ((Number) Parts.of(plan, "takes")).longValue();
+    }
+
     private HttpResponse<String> put(String xml, String tag) throws Exception {
         var request =
                 server.request("/v1/configuration")

@@ -127,15 +127,19 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .toList();
     }
 
-    /// Returns the whole run in one report: each drain, and each refill that has outages.
+    /// Returns the whole run in one report: the steps of each drain, and of each refill that has outages. The time includes all
+    /// refills, but not the work on the hosts.
     public PlanReport report(Snapshot cluster) {
         var parts = new ArrayList<>(reports());
-        for (Turn turn : turns)
-            if (!turn.refill().outages().isEmpty())
-                parts.add(
-                        PlanReport.of(
-                                turn.refill().before(),
-                                WhatIf.of(new Request.UndrainHosts(List.of(turn.host()), false))));
+        long takes = parts.stream().mapToLong(PlanReport::takes).sum();
+        for (Turn turn : turns) {
+            PlanReport refill =
+                    PlanReport.of(
+                            turn.refill().before(),
+                            WhatIf.of(new Request.UndrainHosts(List.of(turn.host()), false)));
+            takes += refill.takes();
+            if (!turn.refill().outages().isEmpty()) parts.add(refill);
+        }
         if (parts.isEmpty())
             return PlanReport.of(cluster, new WhatIf(List.of(), List.of(), List.of()));
         List<PlanReport.PlannedStep> steps = joined(parts, PlanReport::steps);
@@ -146,7 +150,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                         steps.stream().filter(it -> it.how() == PlanReport.Manner.LIVE).count(),
                         outages.size(),
                         0),
-                parts.stream().mapToLong(PlanReport::takes).sum(),
+                takes,
                 steps,
                 outages,
                 joined(parts, PlanReport::blockers),
