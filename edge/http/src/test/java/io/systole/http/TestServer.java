@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,7 @@ final class TestServer implements AutoCloseable {
                             UserRole.VIEWER,
                             "emil",
                             UserRole.EXCLUDED));
+    volatile Instant now = FakeCluster.NOW;
     final HttpClient client;
     final String url;
     private final ApiServer server;
@@ -55,7 +57,7 @@ final class TestServer implements AutoCloseable {
                 ApiServer.start(
                         new ServedCluster(
                                 cluster,
-                                () -> FakeCluster.NOW,
+                                () -> now,
                                 named -> named.orElse(Policy.CONTINUITY),
                                 cluster,
                                 "test",

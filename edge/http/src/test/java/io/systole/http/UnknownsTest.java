@@ -3,6 +3,9 @@ package io.systole.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.patch.CibVersion;
+import io.systole.control.report.LoadReport;
+import io.systole.control.report.LoadReport.Amount;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.TaskFailure;
 import io.systole.http.client.RemoteCluster;
@@ -34,6 +37,28 @@ class UnknownsTest {
             assertEquals(List.of(failure), remote.failures());
             assertEquals(new Reported.Unknown<>("no fencer"), remote.fencings());
         }
+    }
+
+    @Test
+    void noBalancingIsPlannedFromLoadsThatHaveExpired() throws Exception {
+        try (var server = TestServer.open()) {
+            var load =
+                    new LoadReport(
+                            new NodeName("kvm1"),
+                            server.now,
+                            60,
+                            new Amount(8, 32_000),
+                            new Amount(1, 2000),
+                            List.of());
+            server.cluster.attributes = ReportAttributes.ofLoads(List.of(load));
+            assertEquals(1, plannedLoads(server).size());
+            server.now = server.now.plus(LoadReport.TYPE.maxAge()).plusSeconds(1);
+            assertEquals(List.of(), plannedLoads(server));
+        }
+    }
+
+    private static List<?> plannedLoads(TestServer server) throws Exception {
+        return (List<?>) Parts.of(TestServer.json(server.get("/v1/balance")), "before");
     }
 
     @Test

@@ -3,7 +3,10 @@ package io.systole.http.api;
 import io.systole.control.balance.BalanceMove;
 import io.systole.control.balance.BalancePlan;
 import io.systole.control.edit.ResourceSettings;
+import io.systole.control.report.HostReport;
+import io.systole.control.report.LoadReport;
 import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
 import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
@@ -22,7 +25,7 @@ final class BalanceRoutes {
                         "/v1/balance",
                         BalancePlan.class,
                         "The moves that would relieve the fullest hosts",
-                        _ -> plan(feed.latest().view(), executor)),
+                        _ -> plan(feed.present(), executor)),
                 Route.change(
                         Verb.POST,
                         "/v1/balance",
@@ -30,12 +33,14 @@ final class BalanceRoutes {
                         call -> move(call, feed, submitter, executor)));
     }
 
-    private static Data<BalancePlan> plan(ClusterView view, QueryExecutor executor)
+    private static Data<BalancePlan> plan(Snapshot cluster, QueryExecutor executor)
             throws InterruptedException {
+        // A load report expires without any change of the CIB or of the reports.
+        var loads = cluster.hostReports(LoadReport.TYPE).stream().map(HostReport::current).toList();
         return executor.cached(
-                view.document(),
-                "balance " + view.snapshot().reports().attributes(),
-                () -> BalancePlan.of(view, BalancePlan.MOST_MOVES, Set.of()));
+                cluster.document(),
+                "balance " + loads,
+                () -> BalancePlan.of(ClusterView.of(cluster), BalancePlan.MOST_MOVES, Set.of()));
     }
 
     private static ApiResponse move(
