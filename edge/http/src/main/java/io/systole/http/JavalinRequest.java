@@ -15,6 +15,8 @@ import java.util.Optional;
 /// @param expected the kind of body that the route takes
 record JavalinRequest(Context context, Optional<User> caller, Content expected)
         implements ApiRequest {
+    /// The length in bytes of the longest body that any route takes.
+    static final int LONGEST_BODY = Limits.ofRequests(Runtime.getRuntime().maxMemory()).bytes();
 
     @Override
     public String address() {
@@ -46,8 +48,7 @@ record JavalinRequest(Context context, Optional<User> caller, Content expected)
         return switch (expected) {
             case Content.Nothing() -> "";
             case Content.Data _ -> body("application/json", Limits.JSON_REQUEST_BYTES);
-            case Content.Text(var type) ->
-                    body(type, Limits.ofRequests(Runtime.getRuntime().maxMemory()).bytes());
+            case Content.Text(var type) -> body(type, LONGEST_BODY);
         };
     }
 

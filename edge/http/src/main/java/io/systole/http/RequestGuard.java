@@ -23,7 +23,6 @@ record RequestGuard(CallerIdentifier callers) {
                     + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     private static final int BUSY = 503;
-    private static final long LONGEST_SKIPPED = 1_000_000;
 
     void handle(Context context, Route route) throws IOException, InterruptedException {
         guard(
@@ -124,7 +123,7 @@ record RequestGuard(CallerIdentifier callers) {
     /// Discards the request's body. With an unread body, the connection would be closed before the client has the response.
     private static void skipBody(Context context) {
         try {
-            context.bodyInputStream().skip(LONGEST_SKIPPED);
+            context.bodyInputStream().skip(JavalinRequest.LONGEST_BODY);
         } catch (IOException unreadable) {
             // Then the connection is closed.
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.http.RandomRequests.Sent;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -47,11 +48,15 @@ class FuzzTest {
                 sent.body().isEmpty()
                         ? BodyPublishers.noBody()
                         : BodyPublishers.ofString(sent.body()));
-        var response = server.client.send(request.build(), BodyHandlers.ofInputStream());
-        try (var body = response.body()) {
-            body.read();
+        try {
+            var response = server.client.send(request.build(), BodyHandlers.ofInputStream());
+            try (var body = response.body()) {
+                body.read();
+            }
+            return response.statusCode();
+        } catch (IOException lost) {
+            throw new AssertionError("no response, " + reported(sent), lost);
         }
-        return response.statusCode();
     }
 
     private static String reported(Sent sent) {

@@ -18,11 +18,13 @@ final class RandomRequests {
     private static final List<String> NAMES =
             List.of("kvm1", "kvm2", "kvm3", "db", "ldap", "admin-ip", "images-clone", "locking");
 
+    private static final String NULL_BYTE = "%00";
+
     private static final List<String> NONSENSE =
             List.of(
                     "",
                     "-1",
-                    "%00",
+                    NULL_BYTE,
                     "..%2f..%2fetc%2fpasswd",
                     "%F0%9F%90%AB",
                     "a%20b",
@@ -89,7 +91,10 @@ final class RandomRequests {
         if (rarely()) headers.put("If-Match", any(List.of("\"0.1\"", "*", "x")));
         if (rarely()) headers.put("Last-Event-ID", any(List.of("0.1.0", "é", "9".repeat(3000))));
         String method = rarely() ? any(METHODS) : operation.method();
-        return new Sent(method, path(operation), headers, body);
+        String path = path(operation);
+        // Jetty refuses a null byte at the request line and closes the connection. A client that
+        // is still sending a body may then lose the response.
+        return new Sent(method, path, headers, path.contains(NULL_BYTE) ? "" : body);
     }
 
     private String path(Operation operation) {

@@ -3,6 +3,7 @@ package io.systole.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.model.Limits;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +35,10 @@ class StrangersTest {
             WRONG.put(post + "Content-Length: 2\r\n\r\n{}", 415);
             WRONG.put(post + JSON + "Content-Length: 150000\r\n\r\n" + "x".repeat(150_000), 413);
         }
+        // The client reads the refusal only when it has sent the whole configuration.
+        int largest = Limits.ofRequests(Runtime.getRuntime().maxMemory()).bytes();
+        String outdated = "If-Match: \"9.9\"\r\nContent-Length: " + largest + "\r\n\r\n";
+        WRONG.put("PUT /v1/configuration HTTP/1.1" + HEADERS + outdated + " ".repeat(largest), 412);
     }
 
     private static int status(TestServer server, String request) throws IOException {
@@ -47,11 +52,15 @@ class StrangersTest {
         }
     }
 
+    private static String head(String request) {
+        return request.substring(0, request.indexOf("\r\n\r\n"));
+    }
+
     @Test
     void whateverIsWrongAStrangerLearnsOnlyThatNobodyIsSignedIn() throws Exception {
         try (var server = TestServer.withSignIn()) {
             for (String request : WRONG.keySet())
-                assertEquals(401, status(server, request), request);
+                assertEquals(401, status(server, request), head(request));
             assertEquals(401, status(server, "HEAD /v1/state HTTP/1.1" + HEADERS + "\r\n"));
             assertEquals(401, status(server, "GET /v1/why/%zz HTTP/1.1" + HEADERS + "\r\n"));
             assertEquals(401, status(server, "nonsense\r\n\r\n"));
@@ -67,7 +76,7 @@ class StrangersTest {
                         wrong.getKey()
                                 .replace(
                                         HEADERS, HEADERS + "Authorization: Basic " + anna + "\r\n");
-                assertEquals(wrong.getValue(), status(server, request), request);
+                assertEquals(wrong.getValue(), status(server, request), head(request));
             }
         }
     }
