@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.edit.Drain;
@@ -127,6 +128,40 @@ class FailedMigrationTest {
         assertEquals(1, cluster.running().hosts("db").size());
     }
 
+    /// The host that joins has no history, so all hosts are probed. These probes replace the stops that followed the migration.
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n3"})
+    void aVmThatHasMigratedIsStartedAsAHostJoins(NodeName target) {
+        for (NodeName host : List.of(N2, target)) {
+            var request = new Request.MigrateResource("db", host);
+            assertInstanceOf(Progress.Done.class, carryOut(request));
+        }
+        setRole("Stopped");
+        pass(60);
+        cluster.membership().breakDown(N3);
+        pass(120);
+        arrivals.add(new Fault.Hangs());
+
+        cluster.membership().repair(N3);
+        while (!cluster.host(N3).isUp()) cluster.step();
+        setRole("Started");
+        for (int i = 0; i < 100 && !isBeingProbed(N2); i++) cluster.step();
+        assertTrue(isBeingProbed(N2));
+        // Any change aborts the transition, so the start is planned again after the probes.
+        cluster.change(
+                cluster.document(),
+                ResourceSettings.with(cluster.document(), "web", "priority", "1"));
+        pass(120);
+
+        assertEquals(1, arrivals.size(), "migrate_from was run");
+        assertEquals(1, cluster.running().hosts("db").size());
+    }
+
+    private boolean isBeingProbed(NodeName host) {
+        return OperationHistories.of(cluster.document()).entries(host.value(), "db").stream()
+                .anyMatch(it -> it.isProbe() && it.isPending());
+    }
+
     // ---- Post-copy.
 
     @Test
@@ -234,12 +269,16 @@ class FailedMigrationTest {
 
     /// @return the last line of the command
     private String migrate() {
-        cluster.change(cluster.document(), MIGRATE.in(now()));
-        for (int i = 0; i < 300 && MIGRATE.progress(view()) instanceof Progress.UnderWay; i++) {
+        return assertInstanceOf(Progress.Blocked.class, carryOut(MIGRATE)).toString();
+    }
+
+    private Progress carryOut(Request request) {
+        cluster.change(cluster.document(), request.in(now()));
+        for (int i = 0; i < 300 && request.progress(view()) instanceof Progress.UnderWay; i++) {
             pass(1);
             PendingChanges.due(view()).ifPresent(it -> cluster.change(cluster.document(), it));
         }
-        return assertInstanceOf(Progress.Blocked.class, MIGRATE.progress(view())).toString();
+        return request.progress(view());
     }
 
     private void setRole(String role) {

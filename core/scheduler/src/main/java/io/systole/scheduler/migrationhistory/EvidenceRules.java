@@ -131,11 +131,13 @@ final class EvidenceRules {
                 && reports.stream().allMatch(NodeReport::hasNeverSeenIt);
     }
 
-    /// Row 3 of the table.
+    /// Row 3 of the table. A migration that ended long ago leaves the same entries if the VM was stopped and later probed again.
+    /// Only a repeated probe of the source shows that. The target is also probed again when the source has lost its history.
     private Optional<MigrationConclusion> arrivalDue() {
         boolean applies =
                 attempt.isDeparture()
                         && source.report().lacksStop()
+                        && !source.report().hasRepeatedProbe()
                         && resource.agent().isLibvirtOrXen()
                         && !resource.options().unmanaged()
                         && source.says(ProbeAnswer.ABSENT)

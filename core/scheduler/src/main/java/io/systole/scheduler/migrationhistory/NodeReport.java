@@ -107,6 +107,13 @@ final class NodeReport {
                 && !hasStopped();
     }
 
+    /// Whether a repeated probe may have replaced the record of a stop. Such a probe runs only on a node where the histories
+    /// already showed the resource as inactive.
+    boolean hasRepeatedProbe() {
+        return entries.stream()
+                .anyMatch(it -> it.note() instanceof Note.RepeatedProbe && isLater(it));
+    }
+
     /// Whether the node has since recorded only probes that did not find the resource.
     boolean hasNeverSeenIt() {
         return entries.stream()
