@@ -164,7 +164,8 @@ public final class WritingGuest {
     /// Commits all overlays, pivots to the base image and returns that.
     public String commit() {
         String base = images().getLast();
-        virsh("blockcommit %s hda --active --wait --pivot".formatted(name));
+        virsh("blockcommit %s hda --active --wait".formatted(name));
+        pivot();
         return base;
     }
 
@@ -174,9 +175,18 @@ public final class WritingGuest {
     public String copy(String extension) {
         String image = newImage(extension);
         virsh(
-                "blockcopy %s hda %s --format %s --wait --pivot --transient-job"
+                "blockcopy %s hda %s --format %s --wait --transient-job"
                         .formatted(name, image, DomainText.format(image)));
+        pivot();
         return image;
+    }
+
+    /// Pauses the guest meanwhile. QEMU 7.2 can abort if a guest writes to an IDE disk during the pivot, with a failed assertion
+    /// in `bdrv_co_write_req_prepare`.
+    private void pivot() {
+        host().run(
+                        "virsh suspend %1$s && virsh blockjob %1$s hda --pivot && virsh resume %1$s"
+                                .formatted(name));
     }
 
     /// Deletes those of these images that it no longer uses.
