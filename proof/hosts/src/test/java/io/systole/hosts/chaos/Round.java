@@ -2,6 +2,7 @@ package io.systole.hosts.chaos;
 
 import static io.systole.hosts.cluster.Await.pause;
 
+import io.systole.hosts.cluster.CibManagerKiller;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Systoled;
@@ -193,7 +194,7 @@ final class Round {
                     if (!host.isOn()) return;
                     switch (daemon) {
                         case "controller" -> host.attempt("pkill -KILL -x pacemaker-contr");
-                        case "CIB manager" -> host.attempt("pkill -KILL -x pacemaker-based");
+                        case "CIB manager" -> CibManagerKiller.kill(host);
                         default -> cluster.signalScheduler(host, "KILL");
                     }
                 });
