@@ -30,7 +30,7 @@ class AbortedMigrationIT {
     @Test
     void aMigrationIsAbortedOnRequestForACrashedGuestAndForALostHost() throws Exception {
         try (var cluster = ClusterSetup.textbook("xen1", "xen2", "xen3").start()) {
-            for (Host host : cluster.hosts()) host.run("start-libvirt");
+            cluster.hosts().forEach(Host::enableLibvirt);
             cluster.coordinator()
                     .run("crm_attribute --type op_defaults --name timeout --update 60s");
             cluster.add(
@@ -103,7 +103,7 @@ class AbortedMigrationIT {
     private static void join(Host host, Host dc) {
         String delays = "grep -c 'Delaying join' /var/log/pacemaker/pacemaker.log || true";
         String before = dc.run(delays);
-        host.run("sed '/xl receive/d; /ssh-server/d; /^corosync /d' /etc/at-boot | bash");
+        host.run("grep -Ev 'start-libvirt|xl receive|ssh-server|^corosync ' /etc/at-boot | bash");
         until(
                 "the record of the migration is gone, or the join waits",
                 () ->
@@ -167,7 +167,6 @@ class AbortedMigrationIT {
         to.boot();
         cluster.untilComplete();
         cluster.untilIdle();
-        to.run("pidof libvirtd || start-libvirt");
         var watch = cluster.watch();
         cluster.nextTime("migrate_to", "big", SlowMigration.of("big"));
         cluster.move("big", to);

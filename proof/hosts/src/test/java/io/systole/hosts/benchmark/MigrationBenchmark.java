@@ -50,8 +50,7 @@ class MigrationBenchmark {
         String[] names = {"xen1", "xen2", "xen3"};
         try (Cluster cluster =
                 ClusterSetup.of(names).withFencing().scheduler(scheduler, names).start()) {
-            for (Host host : cluster.hosts())
-                host.run("start-libvirt; sed -i '1a start-libvirt' /etc/at-boot");
+            for (Host host : cluster.hosts()) host.enableLibvirt();
             Host dc = cluster.coordinator();
             List<Host> others = cluster.hosts().stream().filter(it -> it != dc).toList();
             Host second = others.getFirst();

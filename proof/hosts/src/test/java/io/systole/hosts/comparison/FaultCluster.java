@@ -28,8 +28,7 @@ public final class FaultCluster implements AutoCloseable {
 
     public FaultCluster(Scheduler scheduler, String... hosts) {
         cluster = ClusterSetup.of(hosts).withFencing().scheduler(scheduler, hosts).start();
-        for (Host host : cluster.hosts())
-            host.run("start-libvirt; sed -i '1a start-libvirt' /etc/at-boot");
+        for (Host host : cluster.hosts()) host.enableLibvirt();
         Host any = cluster.hosts().getFirst();
         any.run("echo 'test ! -e /shared/sick' >/shared/deep-check; chmod +x /shared/deep-check");
         cluster.add(

@@ -55,7 +55,8 @@ public final class RecoveryCluster implements AutoCloseable {
                         "app/packages/src/main/systole/check-guest");
         for (Host host : cluster.hosts()) {
             host.receive(script, "/opt/check-guest");
-            host.run("start-libvirt; install -D /opt/check-guest " + SCRIPT);
+            host.enableLibvirt();
+            host.run("install -D /opt/check-guest " + SCRIPT);
         }
         hosts.add(cluster.coordinator());
         cluster.hosts().stream().filter(it -> it != dc()).forEach(hosts::add);
@@ -111,7 +112,6 @@ public final class RecoveryCluster implements AutoCloseable {
     private void bootThird() {
         if (!third().isOn()) third().boot();
         cluster.untilComplete();
-        third().run("pidof libvirtd || start-libvirt");
         cluster.untilIdle();
     }
 

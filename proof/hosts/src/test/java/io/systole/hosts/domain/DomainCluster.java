@@ -54,7 +54,7 @@ public final class DomainCluster implements AutoCloseable {
 
     private void startDaemons() {
         for (Host host : hosts()) {
-            host.run("start-libvirt; sed -i '1a start-libvirt' /etc/at-boot");
+            host.enableLibvirt();
             daemons.put(host, new DaemonStarter(host));
             commandLines.put(host, CommandLine.on(host));
         }

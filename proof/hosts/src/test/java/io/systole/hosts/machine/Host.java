@@ -160,6 +160,11 @@ public final class Host {
         run("kill -CONT -1");
     }
 
+    /// Starts libvirt now and at each boot, before the cluster. A fenced host may be back in time to be given a guest.
+    public void enableLibvirt() {
+        run("start-libvirt; sed -i '1a start-libvirt' /etc/at-boot");
+    }
+
     /// Kills the programs of this name that run on this host.
     public void kill(String program) {
         run("kill -KILL $(pidof %s)".formatted(program));
