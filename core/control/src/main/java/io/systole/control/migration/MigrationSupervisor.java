@@ -82,18 +82,37 @@ public final class MigrationSupervisor {
 
     private void follow(Snapshot now) {
         var histories = OperationHistories.of(now.document());
-        List<RecordedMigration> all = histories.migrations();
         isAnyMigrating =
-                all.stream()
+                histories.migrations().stream()
                         .anyMatch(it ->
                                 it.isPending()
                                         && CibValues.isOnline(
                                                 now.document(), new NodeName(it.host())));
-        List<RecordedMigration> own = all.stream().filter(it -> host.isSame(it.host())).toList();
         if (last == null)
             CibValues.nodeState(now.document(), host)
                     .map(MigrationReport::in)
                     .ifPresent(reports::adopt);
+        // The DC rewrites a history in two changes of the CIB. In between the history is empty,
+        // which says nothing about the host's migrations.
+        if (hasHistory(histories)) followHistory(histories, now);
+        for (OutgoingMigration it : outgoingMigrations.values())
+            it.changed(
+                    now,
+                    yields.stream()
+                            .filter(each -> each.resource().equals(it.resource()))
+                            .map(Yield::work)
+                            .toList());
+        last = now;
+    }
+
+    private boolean hasHistory(OperationHistories histories) {
+        return histories.nodes().stream()
+                .anyMatch(it -> host.isSame(it) && !histories.on(it).isEmpty());
+    }
+
+    private void followHistory(OperationHistories histories, Snapshot now) {
+        List<RecordedMigration> own =
+                histories.migrations().stream().filter(it -> host.isSame(it.host())).toList();
         reports.follow(histories, own);
         for (RecordedMigration it : own)
             if (!it.isPending()
@@ -108,7 +127,6 @@ public final class MigrationSupervisor {
         own.forEach(it -> keys.add(it.transitionKey()));
         ended.retainAll(keys);
         reports.retain(keys);
-        last = now;
     }
 
     private void followDepartures(List<RecordedMigration> pending, Snapshot now) {
@@ -137,13 +155,6 @@ public final class MigrationSupervisor {
                                                 hypervisor,
                                                 reports,
                                                 log)));
-        for (OutgoingMigration it : outgoingMigrations.values())
-            it.changed(
-                    now,
-                    yields.stream()
-                            .filter(each -> each.resource().equals(it.resource()))
-                            .map(Yield::work)
-                            .toList());
     }
 
     private void report(RecordedMigration operation, Snapshot now) {

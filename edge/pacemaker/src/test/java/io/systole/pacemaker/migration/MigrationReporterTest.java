@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class MigrationReporterTest {
     private volatile String virshError = "";
     private String failure = "";
     private int seconds = 1;
+    private String laterEntry = "";
 
     private Programs.Result run(Duration limit, List<String> command) throws ToolException {
         calls.add(command.getFirst());
@@ -108,7 +110,7 @@ class MigrationReporterTest {
                 <lrm_resource id='web' class='ocf' provider='heartbeat' type='VirtualDomain'>
                 <lrm_rsc_op id='web_start_0' operation='start' op-status='0' rc-code='0' call-id='1' interval='0' transition-key='1:1:0:abc' last-rc-change='1'/>
                 <lrm_rsc_op id='web_last_0' operation='migrate_to' op-status='%3$d' rc-code='%4$d' call-id='%7$d' interval='0' transition-key='%5$s'
-                  migrate_source='xen%1$s' migrate_target='xen%2$s' last-rc-change='%6$d'/></lrm_resource></lrm_resources></lrm></node_state>
+                  migrate_source='xen%1$s' migrate_target='xen%2$s' last-rc-change='%6$d'/>%8$s</lrm_resource></lrm_resources></lrm></node_state>
                 <node_state id='%2$s' uname='xen%2$s' in_ccm='true' crmd='online' join='member' expected='member'/></status></cib>
                 """
                         .formatted(
@@ -118,7 +120,8 @@ class MigrationReporterTest {
                                 exitCode,
                                 KEY,
                                 BEGAN.getEpochSecond(),
-                                status < 0 ? -1 : 2);
+                                status < 0 ? -1 : 2,
+                                laterEntry);
         var root =
                 ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
                         .root();
@@ -270,11 +273,65 @@ class MigrationReporterTest {
                 attributes::toString);
     }
 
+    @Test
+    void aMigrationIsStillAbortedIfTheHistoryWasSeenInTheMiddleOfARewrite() {
+        var report = report();
+        updateUntil(report, migrating(), () -> !attributes.isEmpty());
+        jobInfo = "memory_total: 4000\nmemory_remaining: 3000\nmemory_bps: 1\n";
+
+        seconds = 55; // The timeout is 60 s.
+        Snapshot now = migrating();
+        report.update(withoutHistory(now));
+        assertEquals(List.of(), requests, "nothing is known about the VM");
+
+        Snapshot hidden =
+                now.with(rewritten(without(it -> it.id().equals("web_last_0"), now.document())));
+        updateUntil(report, hidden, () -> !requests.isEmpty());
+        assertEquals(List.of("abort web"), requests);
+    }
+
+    @Test
+    void anEarlierReportOutlastsARewriteOfTheHistory() throws IOException {
+        Files.writeString(
+                directory.resolve("pacemaker.log"),
+                "info: web_migrate_to_0[9] error output [ error: no disk ]\n");
+        var report = report();
+        report.update(migrating());
+        report.update(cluster("1", 0, 1));
+        report.update(withoutHistory(migrating()));
+
+        laterEntry =
+                """
+                <lrm_rsc_op id='web_last_failure_0' operation='migrate_to' op-status='0' rc-code='1' call-id='3' interval='0'
+                  transition-key='1000007:4:0:abc' migrate_source='xen1' migrate_target='xen2'/>
+                """;
+        Files.writeString(
+                directory.resolve("pacemaker.log"),
+                "info: web_migrate_to_0[10] error output [ error: no route ]\n");
+        report.update(cluster("1", 0, 1));
+
+        String reports = attributes.getOrDefault(MigrationReport.ATTRIBUTE, "");
+        assertTrue(reports.contains("1000007:4:0:abc failed no route"), reports);
+        assertTrue(reports.contains(KEY + " failed no disk"), reports);
+    }
+
+    private static Snapshot withoutHistory(Snapshot cluster) {
+        return cluster.with(without(it -> it.is("lrm"), cluster.document()));
+    }
+
     private static Element rewritten(Element element) {
         return element.is("lrm_rsc_op")
                 ? element.with("crm-debug-origin", HistoryEntry.REWRITTEN)
                 : element.withChildren(
                         element.children().stream().map(MigrationReporterTest::rewritten).toList());
+    }
+
+    private static Element without(Predicate<Element> isRemoved, Element element) {
+        return element.withChildren(
+                element.children().stream()
+                        .filter(isRemoved.negate())
+                        .map(it -> without(isRemoved, it))
+                        .toList());
     }
 
     private String reportAfter(String log) throws IOException {
