@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// One host: its power, its network cable, and programs to run on it.
@@ -19,7 +20,9 @@ public final class Host {
     private final int number;
     private final long allHosts;
     private final List<Instant> powerCuts = new CopyOnWriteArrayList<>();
-    private volatile long pid;
+
+    /// The host's process 1. A handle, because the kernel soon gives the id of an ended process to another.
+    private volatile Optional<ProcessHandle> init = Optional.empty();
 
     Host(String name, int number, long allHosts) {
         this.name = name;
@@ -41,16 +44,21 @@ public final class Host {
 
     /// The host's root directory as seen from this JVM. Changes with each boot.
     public Path disk() {
-        return Path.of("/proc/%d/root".formatted(pid));
+        return Path.of("/proc/%d/root".formatted(pid()));
     }
 
     public boolean isOn() {
-        return ProcessHandle.of(pid).isPresent();
+        return pid() != 0;
+    }
+
+    /// Returns 0, which no process has, while the host is off.
+    private long pid() {
+        return init.filter(ProcessHandle::isAlive).map(ProcessHandle::pid).orElse(0L);
     }
 
     /// Switches the host on and waits until its boot script has ended. The content of its disk is kept.
     public synchronized void boot() {
-        if (pid != 0 && isOn()) return;
+        if (isOn()) return;
         try {
             BufferedReader console =
                     Hosts.lines(
@@ -82,7 +90,7 @@ public final class Host {
             var output = new ArrayList<String>();
             for (String line = console.readLine(); line != null; line = console.readLine()) {
                 if (line.startsWith("up ")) {
-                    pid = Long.parseLong(line.substring(3));
+                    init = ProcessHandle.of(Long.parseLong(line.substring(3)));
                     return;
                 }
                 output.add(line);
@@ -95,7 +103,7 @@ public final class Host {
 
     /// Cuts the power: everything on the host ends at once, without notice.
     public synchronized void cutPower() {
-        ProcessHandle.of(pid)
+        init.filter(ProcessHandle::isAlive)
                 .ifPresent(host -> {
                     powerCuts.add(Instant.now());
                     host.destroyForcibly();
@@ -213,7 +221,7 @@ public final class Host {
                         List.of(
                                 "nsenter",
                                 "-t",
-                                String.valueOf(pid),
+                                String.valueOf(pid()),
                                 "-m",
                                 "-u",
                                 "-i",
@@ -227,7 +235,7 @@ public final class Host {
 
     /// The command that opens a shell on the host. Changes with each boot.
     public String shell() {
-        return "nsenter -t %d -m -u -i -n -p -r -w bash".formatted(pid);
+        return "nsenter -t %d -m -u -i -n -p -r -w bash".formatted(pid());
     }
 
     @Override
