@@ -78,7 +78,7 @@ public final class Systoled implements AutoCloseable {
                 "#!/bin/sh\nexec %s \"$@\"\n"
                         .formatted(String.join(" ", java.program(HelperMain.class))));
         host.run(
-                "chmod +x /usr/lib/systole/helper; ln -sf /usr/lib/systole/libvirt-hook "
+                "chmod +x /usr/lib/systole/helper; install /usr/lib/systole/libvirt-hook "
                         + StateCopy.HOOK);
     }
 
