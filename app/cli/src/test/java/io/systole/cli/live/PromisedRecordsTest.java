@@ -152,10 +152,11 @@ class PromisedRecordsTest extends SimulatedCommands {
                         new HostFact.Unfit("c", Defect.DEFINITION_MISSING, "/c.xml"),
                         new HostFact.Unfit("d", Defect.OTHER_NAME, "guest"),
                         new HostFact.Unfit("e", Defect.FILE_MISSING, "/e.img"),
-                        new HostFact.Unfit("f", Defect.BRIDGE_MISSING, "br0")),
+                        new HostFact.Unfit("f", Defect.BRIDGE_MISSING, "br0"),
+                        new HostFact.Unfit("g", Defect.DEFINITION_OUTDATED, "/g.xml")),
                 HostFact.parse(
                         "a running 1798171200 guest|b hidden 1798171200 guest|c definition-missing /c.xml"
-                                + "|d other-name guest|e file-missing /e.img|f bridge-missing br0"));
+                                + "|d other-name guest|e file-missing /e.img|f bridge-missing br0|g definition-outdated /g.xml"));
     }
 
     @Test

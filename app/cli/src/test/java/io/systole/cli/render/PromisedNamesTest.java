@@ -12,9 +12,13 @@ import io.systole.control.execution.IdleWait;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.FalseAlarm;
+import io.systole.control.history.FollowedDisks;
 import io.systole.control.history.HostEvent;
 import io.systole.control.history.Movement;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.SchedulerNotice;
+import io.systole.control.report.VmFinding;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.xen.XenDomain;
 import io.systole.http.json.Json;
@@ -64,6 +68,7 @@ class PromisedNamesTest {
                     entry("doctor", Finding.Data.class),
                     entry("history alarms", FalseAlarm.class),
                     entry("history failedChecks", FailedCheck.class),
+                    entry("history followedDisks", FollowedDisks.class),
                     entry("history gaps", ClusterHistory.Gap.class),
                     entry("history hosts", HostEvent.class),
                     entry("history what", Movement.Manner.class),
@@ -143,6 +148,9 @@ class PromisedNamesTest {
                         "node attribute",
                         SchedulerNotice.Kind.values(),
                         SchedulerNotice.Kind::attribute));
+        lines.add(words("systole-checks found", VmFinding.Kind.values(), Enum::name));
+        lines.add(words("systole-checks problem", MigrationProblem.Kind.values(), Enum::name));
+        lines.add(words("systole-checks unchecked", MissedPrecheck.Reason.values(), Enum::name));
         lines.add(words("systole-run state", MaintenanceRun.State.values(), Object::toString));
         lines.add(words("systole-run remark", MaintenanceRun.Remark.values(), Object::toString));
         lines.add(words("systole-xen state", XenDomain.State.values(), Enum::name));

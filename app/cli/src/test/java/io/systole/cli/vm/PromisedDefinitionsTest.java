@@ -1,0 +1,116 @@
+package io.systole.cli.vm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OutdatedDisk;
+import io.systole.cli.Promised;
+import io.systole.cli.dev.Documents;
+import io.systole.cli.dev.Example;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DefinitionChecksum;
+import io.systole.control.definition.DefinitionCopy;
+import io.systole.control.definition.StateCopy;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.history.FollowedDisks;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedPrecheck;
+import io.systole.control.report.VmFinding;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.definition.PrecheckFormat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// What earlier releases have stored or reported about a VM's definition and state is still understood.
+class PromisedDefinitionsTest {
+    private static final String DIGEST =
+            "f058aae074c12ba9edfcf4660cb70313a7846192ddac9d2d7b831b5e2b719d11";
+    private static final NodeName XEN2 = new NodeName("xen2");
+
+    private static String stored(String name) throws IOException {
+        return Files.readString(Promised.file("d72b7cfa", name));
+    }
+
+    @Test
+    void aDefinitionKeepsItsVersionAndChecksum() throws IOException {
+        String text = stored("db.xml");
+        assertEquals("/etc/vms/.db.xml.versions", DefinitionCopy.versionsFile("/etc/vms/db.xml"));
+        var versions = DefinitionCopy.parseVersions(stored("db.xml.versions"));
+        assertEquals(List.of(2L, 1L), versions.stream().map(DefinitionVersion::number).toList());
+        assertEquals(
+                Optional.of(new DefinitionVersion(2, DIGEST)),
+                DefinitionCopy.next(text, versions.stream()).version());
+        assertEquals("913429573", DefinitionChecksum.of(text));
+    }
+
+    @Test
+    void theStateOfAGuestIsFoundWhereItWasSaved() throws IOException {
+        var domain = (Definition) Definition.parse(Definition.Kind.LIBVIRT, stored("db.xml"));
+        StateCopy copy = domain.stateCopy().orElseThrow();
+        String directory = "/srv/systole-state/0b7d1c52-6f0e-4c8a-9d55-3e1f2a4b5c6d/";
+        assertEquals(
+                List.of(directory + "nvram", directory + "tpm"),
+                domain.stateFiles().stream()
+                        .filter(copy::includes)
+                        .map(it -> copy.of(it, domain))
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
+    void notesInTheConfigurationKeepTheirMeaning() {
+        Element document = Documents.read(Example.FOUNDING).root();
+        for (String note :
+                List.of(
+                        "systole-definition=2 " + DIGEST,
+                        "systole-outdated-hosts=xen2 xen3",
+                        "systole-outdated-disks=vda /a%20b%7C%25 /c|vdb /d /e",
+                        "systole-pending-edits=disk:vda@0123abcd",
+                        "disks-followed=vdb is /e instead of /d")) {
+            String[] pair = note.split("=", 2);
+            document = ResourceSettings.with(document, "domU1", pair[0], pair[1]);
+        }
+        var second = new OutdatedDisk("vdb", "/d", "/e");
+        assertEquals(
+                new DefinitionNotes(
+                        Optional.of(new DefinitionVersion(2, DIGEST)),
+                        List.of(XEN2, new NodeName("xen3")),
+                        List.of(new OutdatedDisk("vda", "/a b|%", "/c"), second),
+                        List.of(new DefinitionNotes.PendingEdit("disk:vda", "0123abcd"))),
+                DefinitionNotes.of(document, "domU1"));
+        assertTrue(FollowedDisks.isLatest(document, "domU1", second));
+    }
+
+    @Test
+    void resultsOfPrechecksKeepTheirMeaning() {
+        assertEquals(
+                List.of(
+                        new PrecheckResult.Defined("a", "123", "guest"),
+                        new PrecheckResult.Lacks(
+                                "b", MigrationProblem.Kind.DEFINITION_OUTDATED, "/b.xml"),
+                        new PrecheckResult.Autostarts("c", "/etc/xen/auto/c"),
+                        new PrecheckResult.Found("d", VmFinding.Kind.LOCAL_DISK, "/d 1.img"),
+                        new PrecheckResult.Unreachable("e", XEN2, "no route"),
+                        new PrecheckResult.Unchecked(
+                                "f", MissedPrecheck.Reason.CONNECTION, Optional.of(XEN2), "no ssh"),
+                        PrecheckResult.Unchecked.of("*", MissedPrecheck.Reason.TRUNCATED, "")),
+                Stream.of(
+                                "a defines 123 guest",
+                                "b definition-outdated /b.xml",
+                                "c autostart /etc/xen/auto/c",
+                                "d found local-disk /d 1.img",
+                                "e unreachable xen2 no route",
+                                "f unchecked connection xen2 no ssh",
+                                "* unchecked truncated -")
+                        .map(it -> PrecheckFormat.parse(it).orElseThrow())
+                        .toList());
+    }
+}
