@@ -21,7 +21,7 @@ public sealed interface HostFact {
 
     /// The VM can't run on the host.
     ///
-    /// @param subject the missing file or bridge, or the name of the other domain
+    /// @param subject the missing file or bridge, the name of the other domain, or the error
     record Unfit(String resource, Defect defect, String subject) implements HostFact {
         /// @param where such as "there" or "on kvm4"
         public String describe(String where) {
@@ -33,6 +33,9 @@ public sealed interface HostFact {
                         "its definition %s names another domain, %s".formatted(where, subject);
                 case FILE_MISSING -> "its disk %s is missing %s".formatted(subject, where);
                 case BRIDGE_MISSING -> "its bridge %s is missing %s".formatted(subject, where);
+                case STATE_UNAVAILABLE ->
+                        "its TPM state or UEFI variables can't be restored %s (%s)"
+                                .formatted(where, subject);
             };
         }
     }
@@ -45,7 +48,10 @@ public sealed interface HostFact {
 
         /// The host lacks the current definition. This fact must survive the loss of the host, so it is stored in
         /// [DefinitionVersion#OUTDATED_HOSTS] instead of the host's attribute.
-        DEFINITION_OUTDATED;
+        DEFINITION_OUTDATED,
+
+        /// The host can't give the guest its saved TPM state or UEFI variables.
+        STATE_UNAVAILABLE;
 
         /// Whether the VM may work anyway: a guest may run without a disk that was detached, or a bridge that is isolated on
         /// purpose.

@@ -211,6 +211,7 @@ public final class PrecheckPolicy {
                             .filter(_ ->
                                     !isSource
                                             && (kind == Kind.DEFINITION_MISSING
+                                                    || kind == Kind.STATE_UNAVAILABLE
                                                     || !atSource.contains(result)));
             case PrecheckResult.Defined there ->
                     atSource.stream()

@@ -17,7 +17,8 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
         DEFINITION_DIFFERS,
         BRIDGE_DOWN,
         UNREACHABLE,
-        DEFINITION_OUTDATED
+        DEFINITION_OUTDATED,
+        STATE_UNAVAILABLE
     }
 
     public static MigrationProblem of(NodeName host, HostFact.Unfit fact) {
@@ -37,7 +38,8 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                     DEFINITION_OUTDATED,
                     OTHER_NAME,
                     FILE_MISSING,
-                    BRIDGE_MISSING ->
+                    BRIDGE_MISSING,
+                    STATE_UNAVAILABLE ->
                     Optional.of(
                             new HostFact.Unfit(
                                     resource, HostFact.Defect.valueOf(kind.name()), subject));
@@ -55,7 +57,8 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                                     DEFINITION_OUTDATED,
                                     OTHER_NAME,
                                     FILE_MISSING,
-                                    BRIDGE_MISSING ->
+                                    BRIDGE_MISSING,
+                                    STATE_UNAVAILABLE ->
                                     asFact().orElseThrow().describe("there");
                             case DEFINITION_DIFFERS ->
                                     "its definition there differs from that on %s"
@@ -80,6 +83,9 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
             case FILE_MISSING ->
                     "Make the file available on %s, or remove it from the VM.".formatted(host);
             case BRIDGE_MISSING -> "Create the bridge on %s.".formatted(host);
+            case STATE_UNAVAILABLE ->
+                    "It is not started there either. Remove the cause; %s checks again within 30 s."
+                            .formatted(host);
             case DEFINITION_DIFFERS ->
                     "The next start there would use the other definition. Make the files equal. `systole edit %s --sync` does that."
                             .formatted(resource);

@@ -20,10 +20,13 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
     /// The kinds, the worst first. `status` shows those up to [#MEDIUM_CHANGED].
     public enum Kind {
         DISK_OUTDATED,
+        MOUNT_HANGS,
+        STATE_NOT_RESTORED,
         TPM_VOLATILE,
         PAUSED,
         STATE_LOCAL,
         STATE_NOT_SAVED,
+        GUEST_UNREADABLE,
         SAVED_IMAGE,
         NO_HOST,
         COPY_OUTDATED,
@@ -36,6 +39,7 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
         LOCAL_DISK,
         STORAGE_NOT_ORDERED,
         GUEST_SERVICE,
+        HOOK_REFUSED,
         UNMANAGED,
         NOT_CHECKED;
 
@@ -92,6 +96,13 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
         String template =
                 switch (kind) {
                     case DISK_OUTDATED -> "a start of %1$s would lose data: %3$s";
+                    case MOUNT_HANGS -> "the mount %3$s does not answer on %2$s";
+                    case STATE_NOT_RESTORED ->
+                            "%1$s was started on %2$s without libvirt's hook, and its TPM state or UEFI variables are not the saved ones";
+                    case GUEST_UNREADABLE ->
+                            "libvirt's answer about %1$s on %2$s can't be read (%3$s)";
+                    case HOOK_REFUSED ->
+                            "%2$s can't keep the TPM state or UEFI variables of any VM: %3$s";
                     case TPM_VOLATILE -> "libvirt deletes the TPM state of %1$s when it stops";
                     case PAUSED -> "%1$s is paused on %2$s (%3$s)";
                     case STATE_LOCAL -> "only %2$s has the %3$s of %1$s";
@@ -128,6 +139,14 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
                             host.isPresent()
                                     ? "Update the definition: systole edit %1$s --from-guest"
                                     : "Name the right image in the definition: systole edit %1$s";
+                    case MOUNT_HANGS ->
+                            "Guests that use it stand still, or can't start. Check its server and the network.";
+                    case STATE_NOT_RESTORED ->
+                            "The saved ones are intact. To get them back: `systole restart %1$s`. To keep those of the guest instead: systole edit %1$s --from-guest";
+                    case GUEST_UNREADABLE ->
+                            "Its definition does not follow snapshots, and its state is not saved. Take no snapshot, and check libvirt on %2$s.";
+                    case HOOK_REFUSED ->
+                            "Other guests are not affected. The audit log or `journalctl -k` on %2$s shows what AppArmor or SELinux has denied. Allow that, then run there: /usr/lib/systole/helper try-hook";
                     case TPM_VOLATILE, STATE_LOCAL ->
                             "Keep a copy on shared storage, without a restart: systole edit %1$s --sync";
                     case PAUSED -> "Remove the cause, then run on %2$s: virsh resume %1$s";

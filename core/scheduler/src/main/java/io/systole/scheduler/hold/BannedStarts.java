@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Keeps a VM from starting on the nodes that its [StartBans] name, because its definition, or a disk in the definition, is
-/// outdated. A running VM may still stay on such a node or migrate to it. So a running VM is banned only after a plan has tried
-/// to start it on one.
+/// Keeps a VM from starting on the nodes that its [StartBans] name, because it would not get its current
+/// definition, disks or state there. A running VM may still stay on such a node or migrate to it. So a running VM is banned only
+/// after a plan has tried to start it on one.
 record BannedStarts(Situation situation) {
     /// Returns the bans for the VMs that run nowhere. These bans apply from the first planning round.
     List<Holds.Ban> standing() {

@@ -97,7 +97,8 @@ final class HostFacts {
         if (isManaged) {
             for (Report report : about(vm))
                 if (report.fact() instanceof HostFact.Unfit it
-                        && it.defect() == HostFact.Defect.DEFINITION_MISSING)
+                        && (it.defect() == HostFact.Defect.DEFINITION_MISSING
+                                || it.defect() == HostFact.Defect.STATE_UNAVAILABLE))
                     hosts.put(report.host(), it);
             for (String name :
                     vm.meta(DefinitionVersion.OUTDATED_HOSTS)
