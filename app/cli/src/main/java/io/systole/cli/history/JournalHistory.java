@@ -19,6 +19,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,12 +94,9 @@ record JournalHistory(
 
     private <T> T read(Reader<T> reader) {
         try {
-            if (Files.exists(directory)) return reader.read(journal);
-            // The directory also seems to be missing if its parent is unreadable.
-            Path above = directory.resolveSibling("");
-            if (Files.exists(above) && !Files.isReadable(above))
-                throw new AccessDeniedException(directory.toString());
-            throw new NoSuchFileException(directory.toString());
+            // Fails with the cause if the directory is missing or can't be reached.
+            Files.readAttributes(directory, BasicFileAttributes.class);
+            return reader.read(journal);
         } catch (NoSuchFileException absent) {
             throw new Failure(
                     Failure.UNAVAILABLE,

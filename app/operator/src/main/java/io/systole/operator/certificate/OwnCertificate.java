@@ -3,8 +3,10 @@ package io.systole.operator.certificate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -28,7 +30,12 @@ public final class OwnCertificate {
     /// @param host the name of this host
     public ServerCertificate get(String host, Instant now)
             throws GeneralSecurityException, IOException, InterruptedException {
-        if (!Files.exists(file)) make(host);
+        try {
+            Files.readAttributes(file, BasicFileAttributes.class);
+        } catch (NoSuchFileException first) {
+            // After any other error the certificate that clients trust may still exist.
+            make(host);
+        }
         var certificate = ServerCertificate.read(file);
         Instant inAYear = now.atOffset(ZoneOffset.UTC).plusYears(1).toInstant();
         if (certificate.end().isAfter(inAYear)) return certificate;

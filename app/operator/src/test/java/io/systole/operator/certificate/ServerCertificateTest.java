@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -63,5 +64,13 @@ class ServerCertificateTest {
         String text = Base64.getMimeEncoder().encodeToString(content);
         Files.writeString(
                 file, "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(label, text));
+    }
+
+    @Test
+    void aCertificateThatCannotBeReadIsNotReplaced() throws Exception {
+        Path file = directory.resolve("certificate.p12");
+        Files.createSymbolicLink(file, file);
+        assertThrows(
+                IOException.class, () -> new OwnCertificate(directory).get("xen1", Instant.now()));
     }
 }

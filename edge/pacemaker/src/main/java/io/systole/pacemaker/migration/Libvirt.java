@@ -104,6 +104,9 @@ final class Libvirt {
                                             ? "; the name is a guess, because %s can't be read"
                                                     .formatted(it.file())
                                             : ""));
+        if (!answer.output().contains("Job type:"))
+            throw new ToolException(
+                    ToolException.Reason.FAILED, "`virsh domjobinfo` answers in an unknown form");
         var values = new HashMap<String, Long>();
         STATISTIC
                 .matcher(answer.output())

@@ -46,7 +46,7 @@ final class AttributeDaemon implements AutoCloseable {
         if (System.nanoTime() - pausedUntil < 0) return Optional.empty();
         try {
             Optional<Element> answer = ask(name);
-            if (answer.filter(it -> it.attribute("subt", "").equals("query")).isPresent())
+            if (answer.filter(AttributeDaemon::isReply).isPresent())
                 return answer.map(AttributeDaemon::values);
             pausedUntil = System.nanoTime() + PAUSE.toNanos();
         } catch (IpcException | MalformedMessageException | LinkageError lost) {
@@ -54,6 +54,11 @@ final class AttributeDaemon implements AutoCloseable {
         }
         close();
         return Optional.empty();
+    }
+
+    /// Pacemaker 2.1.2 to 2.1.4 send no subtype.
+    private static boolean isReply(Element message) {
+        return message.attribute("subt", "").equals("query") || message.is("build_query_reply");
     }
 
     private Optional<Element> ask(String name) throws MalformedMessageException {

@@ -16,7 +16,7 @@ public final class HostGroups {
     /// Returns the names of the user's groups. An unknown user is in no group.
     public static Set<String> of(String user) throws IOException {
         Process process =
-                new ProcessBuilder("id", "--groups", "--name", "--", user)
+                ChildProcesses.builder(List.of("id", "--groups", "--name", "--", user))
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start();
         var names = new String(process.getInputStream().readAllBytes(), UTF_8).strip();

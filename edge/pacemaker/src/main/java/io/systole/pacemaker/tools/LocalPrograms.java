@@ -7,6 +7,8 @@ import io.systole.pacemaker.wire.HeaderLayout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +16,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// The real [Programs]: starts child processes, and reads node attributes directly from Pacemaker's attribute daemon.
 final class LocalPrograms implements Programs {
+    private static final String SBIN = "/usr/sbin";
+
     /// One connection serves the whole process.
     private static final AttributeDaemon ATTRIBUTES =
             new AttributeDaemon(
@@ -54,15 +59,29 @@ final class LocalPrograms implements Programs {
     }
 
     private static Process start(List<String> command) throws ToolException {
+        String program = command.getFirst();
         try {
             return started(command);
-        } catch (IOException missing) {
+        } catch (IOException failure) {
+            // A start also fails for lack of memory or of file descriptors.
+            if (!isMissing(program))
+                throw new ToolException(
+                        Reason.FAILED, program + " can't be started: " + failure.getMessage());
             throw new ToolException(
                     Reason.NOT_INSTALLED,
-                    command.getFirst()
+                    program
                             + " can't be run. On a host of the cluster, install Pacemaker with its command-line tools"
                             + " (Debian: pacemaker-cli-utils).");
         }
+    }
+
+    private static boolean isMissing(String program) {
+        if (program.contains("/")) return Files.notExists(Path.of(program));
+        return Stream.of((System.getenv().getOrDefault("PATH", "") + ":" + SBIN).split(":"))
+                .map(Path::of)
+                // A user's PATH may list directories that only another user can enter.
+                .filter(it -> Files.isDirectory(it) && Files.isExecutable(it))
+                .allMatch(it -> Files.notExists(it.resolve(program)));
     }
 
     private static CompletableFuture<String> reading(InputStream stream) {
@@ -80,11 +99,13 @@ final class LocalPrograms implements Programs {
     /// Falls back to `/usr/sbin`, which has Pacemaker's tools but is only in root's PATH.
     private static Process started(List<String> command) throws IOException {
         try {
-            return new ProcessBuilder(command).start();
-        } catch (IOException missing) {
+            return ChildProcesses.builder(command).start();
+        } catch (IOException failure) {
+            Path other = Path.of(SBIN).resolve(command.getFirst());
+            if (!Files.exists(other)) throw failure;
             var line = new ArrayList<>(command);
-            line.set(0, "/usr/sbin/" + command.getFirst());
-            return new ProcessBuilder(line).start();
+            line.set(0, other.toString());
+            return ChildProcesses.builder(line).start();
         }
     }
 }

@@ -56,16 +56,15 @@ public final class PacemakerTools {
     public List<ClusterNode> nodes() throws ToolException {
         return xml("crm_mon", "--one-shot", "--output-as=xml")
                 .child("nodes")
-                .map(nodes ->
-                        nodes.children("node")
-                                .filter(node -> node.attribute("type", "member").equals("member"))
-                                .map(node ->
-                                        new ClusterNode(
-                                                node.attribute("name", ""),
-                                                node.attribute("online", "").equals("true"),
-                                                node.attribute("is_dc", "").equals("true")))
-                                .toList())
-                .orElse(List.of());
+                .orElseThrow(() -> unknownForm("crm_mon", "it lists no nodes"))
+                .children("node")
+                .filter(node -> node.attribute("type", "member").equals("member"))
+                .map(node ->
+                        new ClusterNode(
+                                node.attribute("name", ""),
+                                node.attribute("online", "").equals("true"),
+                                node.attribute("is_dc", "").equals("true")))
+                .toList();
     }
 
     /// Returns a CIB with only the configuration, from this host's copy.
@@ -147,7 +146,10 @@ public final class PacemakerTools {
         // No host has it.
         if (result.exitCode() == INVALID_CONFIGURATION || result.exitCode() == NO_SUCH_OBJECT)
             return values;
-        var line = ATTRIBUTE.matcher(requireSuccess(result, command).output());
+        String output = requireSuccess(result, command).output();
+        if (!output.isBlank() && !ATTRIBUTE.matcher(output).find())
+            throw unknownForm("attrd_updater", "no host with a value");
+        var line = ATTRIBUTE.matcher(output);
         while (line.find()) if (!line.group(2).isEmpty()) values.put(line.group(1), line.group(2));
         return values;
     }
@@ -271,12 +273,18 @@ public final class PacemakerTools {
 
     /// Returns the finished fencing attempts, the latest first.
     public List<PastFencing> fencings() throws ToolException {
-        return xml("stonith_admin", "--history", "*", "--verbose", "--output-as=xml")
-                .selfAndDescendants()
-                .filter(event -> event.is("fence_event"))
-                .flatMap(event -> FenceHistory.read(event).stream())
-                .sorted(Comparator.comparing(PastFencing::at).reversed())
-                .toList();
+        var fencings = new ArrayList<PastFencing>();
+        for (Element event :
+                xml("stonith_admin", "--history", "*", "--verbose", "--output-as=xml")
+                        .selfAndDescendants()
+                        .filter(it -> it.is("fence_event") && it.attribute("completed").isPresent())
+                        .toList())
+            fencings.add(
+                    FenceHistory.read(event)
+                            .orElseThrow(
+                                    () -> unknownForm("stonith_admin", "the time of a fencing")));
+        fencings.sort(Comparator.comparing(PastFencing::at).reversed());
+        return List.copyOf(fencings);
     }
 
     /// Patches the CIB atomically from `seen` to `changed`. After any other change since `seen`, even of the status, it fails
@@ -313,11 +321,14 @@ public final class PacemakerTools {
 
     private static Element parse(String tool, Result result) throws ToolException {
         return XmlTreeReader.parse(new StringReader(result.output()), tool)
-                .orElseThrow(problem ->
-                        new ToolException(
-                                Reason.FAILED,
-                                "%s answered in an unknown form (%s). Pacemaker 2.1 or newer is needed."
-                                        .formatted(tool, problem)));
+                .orElseThrow(problem -> unknownForm(tool, problem.toString()));
+    }
+
+    private static ToolException unknownForm(String tool, String detail) {
+        return new ToolException(
+                Reason.FAILED,
+                "%s answered in an unknown form (%s). Pacemaker 2.1 or newer is needed."
+                        .formatted(tool, detail));
     }
 
     private Result run(String... command) throws ToolException {

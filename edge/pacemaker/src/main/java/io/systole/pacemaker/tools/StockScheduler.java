@@ -9,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,13 +33,14 @@ public final class StockScheduler {
     public Optional<Element> decide(InputStream document) {
         try {
             Process process =
-                    new ProcessBuilder(
-                                    simulator.toString(),
-                                    "--run",
-                                    "--quiet",
-                                    "--xml-pipe",
-                                    "--save-graph",
-                                    "/dev/stdout")
+                    ChildProcesses.builder(
+                                    List.of(
+                                            simulator.toString(),
+                                            "--run",
+                                            "--quiet",
+                                            "--xml-pipe",
+                                            "--save-graph",
+                                            "/dev/stdout"))
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start();
             // Killing the process closes the stream that is read below.

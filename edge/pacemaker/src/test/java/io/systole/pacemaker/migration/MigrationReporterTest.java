@@ -61,7 +61,7 @@ class MigrationReporterTest {
             if (!virshError.isEmpty()) return new Programs.Result(1, "", virshError);
             boolean isRight =
                     command.get(3).equals("qemu+unix:///system") && command.get(5).equals("www");
-            return new Programs.Result(0, isRight ? jobInfo : "", "");
+            return new Programs.Result(0, "Job type: 2\n\n" + (isRight ? jobInfo : ""), "");
         }
         if (command.getFirst().equals("crm_node")) return new Programs.Result(0, "xen1\n", "");
         String name = command.get(command.indexOf("--name") + 1);

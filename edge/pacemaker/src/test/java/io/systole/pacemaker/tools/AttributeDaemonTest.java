@@ -30,6 +30,10 @@ class AttributeDaemonTest {
     /// Answers as Pacemaker 2.1.5 and 3.0.0 do.
     private final class FakeDaemon implements AutoCloseable {
         private final HeaderLayout layout;
+
+        /// Pacemaker 2.1.2 to 2.1.4 don't send it.
+        private volatile String subtype = " subt=\"query\"";
+
         private final IpcServer server =
                 new IpcServer(
                         service, IpcServer.Transport.SHARED_MEMORY, 8 * BUFFER, this::received);
@@ -54,8 +58,8 @@ class AttributeDaemonTest {
                                         .formatted(LARGE)
                                 : "";
                 String answer =
-                        "<build_query_reply t=\"attrd\" subt=\"query\">%s</build_query_reply>"
-                                .formatted(nodes);
+                        "<build_query_reply t=\"attrd\"%s>%s</build_query_reply>"
+                                .formatted(subtype, nodes);
                 MessageWriter.request(layout, message.number(), answer, BUFFER)
                         .forEach(connection::sendResponse);
             } catch (MalformedMessageException impossible) {
@@ -105,6 +109,15 @@ class AttributeDaemonTest {
             assertEquals(Optional.empty(), client.query("known"));
             assertEquals(Optional.empty(), client.query("known"));
             assertEquals(1, queries.get());
+        }
+    }
+
+    @Test
+    void anAnswerWithoutASubtypeIsUnderstood() throws InterruptedException {
+        try (var daemon = new FakeDaemon(HeaderLayout.UNTIL_3_0_0);
+                var client = new AttributeDaemon(service, () -> HeaderLayout.UNTIL_3_0_0)) {
+            daemon.subtype = "";
+            assertEquals(Optional.of(Map.of()), client.query("unknown"));
         }
     }
 }

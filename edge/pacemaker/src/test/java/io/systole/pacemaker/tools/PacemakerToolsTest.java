@@ -173,4 +173,17 @@ class PacemakerToolsTest {
                         .child("configuration")
                         .isPresent());
     }
+
+    private static PacemakerTools answering(String output) {
+        return new PacemakerTools((_, _) -> new Result(0, output, ""));
+    }
+
+    @Test
+    void anAnswerInAnUnknownFormIsNoEmptyAnswer() {
+        assertThrows(ToolException.class, () -> answering("a on n1 is 1").attribute("a"));
+        assertThrows(ToolException.class, () -> answering("<pacemaker-result/>").nodes());
+        assertThrows(
+                ToolException.class,
+                () -> answering("<r><fence_event target='n1' completed='noon'/></r>").fencings());
+    }
 }
