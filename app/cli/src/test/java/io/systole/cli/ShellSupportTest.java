@@ -1,6 +1,7 @@
 package io.systole.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.command.CompletionCommand;
@@ -85,5 +86,20 @@ class ShellSupportTest {
         assertEquals(
                 "-o default",
                 new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+    }
+
+    @Test
+    void tabRunsNothingThatANameContains() throws IOException, InterruptedException {
+        run("completion", "bash");
+        Files.writeString(directory.resolve("completion"), out.toString());
+        Path systole =
+                Files.writeString(
+                        directory.resolve("systole"), "#!/bin/sh\necho kvm1; echo '$(>ran)'\n");
+        assertTrue(systole.toFile().setExecutable(true));
+        String test =
+                "PATH=.:$PATH; source ./completion; COMP_WORDS=(systole drain ''); COMP_CWORD=2; _complete_systole; echo ${COMPREPLY[*]} >offered";
+        new ProcessBuilder("bash", "-c", test).directory(directory.toFile()).start().waitFor();
+        assertFalse(Files.exists(directory.resolve("ran")));
+        assertTrue(Files.readString(directory.resolve("offered")).contains("kvm1"));
     }
 }

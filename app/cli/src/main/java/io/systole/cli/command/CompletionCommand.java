@@ -21,8 +21,8 @@ public final class CompletionCommand extends Command {
 
     private static final String NAMES_FUNCTION =
             """
-            # Names of this cluster; none if it does not answer soon.
-            _systole_names() { timeout 2 systole __names "$1" 2>/dev/null; }
+            # Names of this cluster; none if it does not answer soon. The shell would expand other characters.
+            _systole_names() { timeout 2 systole __names "$1" 2>/dev/null | grep -Ex '[[:alnum:]_.:@+-]+'; }
             """;
 
     public CompletionCommand() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -165,5 +166,15 @@ class CheckGuestTest {
         assertEquals("1", checkGuest(ALERT, silent).getLast());
         name = "";
         assertEquals("0", checkGuest(ALERT, silent).getLast());
+    }
+
+    @Test
+    void aProgramInTheGuestThatNeverEndsFailsBeforeTheMonitorTimesOut() throws Exception {
+        String runs =
+                "*guest-exec-status*) [ $(date +%%s) -lt %d ] && echo '{\"exited\":false}' ;; *guest-exec*) echo '{\"pid\":7}' ;;"
+                        .formatted(Instant.now().getEpochSecond() + 20);
+        assertEquals(
+                List.of("the check in the guest has not ended within 1 s", "1"),
+                checkGuest(Map.of(ON_FAIL, "alert", "OCF_RESKEY_CRM_meta_timeout", "1000"), runs));
     }
 }

@@ -414,4 +414,29 @@ class MigrationHelperTest {
                 List.of("--", "domains", "--", "ok", "0"),
                 host.run("sh", "xen-domains", "list", Map.of()));
     }
+
+    @Test
+    void aSetuidProgramIsNoSenderOfXen() throws Exception {
+        configure("Xen");
+        Path program = Files.copy(Path.of("/bin/sh"), directory.resolve("sh-setuid"));
+        Files.setAttribute(program, "unix:mode", 04700);
+        Process waiting = new ProcessBuilder(program.toString()).start();
+        try {
+            host.program("pgrep", "echo %d sudo xl migrate www kvm2".formatted(waiting.pid()));
+            host.program("xl", "echo domains");
+            assertEquals(
+                    List.of("--", "domains", "--", "ok", "0"),
+                    host.run("sh", "xen-domains", "list", Map.of()));
+            assertEquals(List.of("xl is not sending www"), ask("abort web"));
+        } finally {
+            waiting.destroyForcibly();
+        }
+    }
+
+    @Test
+    void aSearchForSendersThatFailsIsNoEmptyList() throws Exception {
+        host.program("pgrep", "exit 3");
+        host.program("xl", "echo domains");
+        assertEquals(List.of("1"), host.run("sh", "xen-domains", "list", Map.of()));
+    }
 }

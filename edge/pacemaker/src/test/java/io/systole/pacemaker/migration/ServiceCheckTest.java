@@ -287,7 +287,7 @@ class ServiceCheckTest {
         try {
             file("service-check", "http://127.0.0.1:%d/?a".formatted(port));
             call(ARRIVAL);
-            assertTrue(report().endsWith("(http://127.0.0.1:PORT/?a: HTTP status 302)"), report());
+            assertTrue(report().endsWith("(http://127.0.0.1:PORT/: HTTP status 302)"), report());
             file("service-check", "http://127.0.0.1:%d/?a=[1]&b=$(id)".formatted(port));
             call(ARRIVAL);
             assertEquals("", report());
@@ -356,5 +356,21 @@ class ServiceCheckTest {
         host.program("xl", "[ \"$*\" = 'list db' ] && printf 'Name ID Mem\\ndb 4 512\\n'");
         call(START);
         assertFalse(report().isEmpty());
+    }
+
+    @Test
+    void theQueryOfAUrlIsInNoProcessList() throws Exception {
+        Path seen = directory.resolve("seen");
+        new StandIns(directory)
+                .program(
+                        "curl",
+                        "{ cat /proc/$$/cmdline /proc/$PPID/cmdline; echo; cat; } >%s; echo status 500"
+                                .formatted(seen));
+        file("service-check", "http://web/health?token=hidden");
+        call(ARRIVAL);
+        List<String> lines = Files.readAllLines(seen);
+        assertFalse(lines.getFirst().contains("hidden"), lines::toString);
+        assertEquals("url = \"http://web/health?token=hidden\"", lines.getLast());
+        assertTrue(report().endsWith("(http://web/health: HTTP status 500)"), report());
     }
 }
