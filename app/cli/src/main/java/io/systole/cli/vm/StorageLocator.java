@@ -47,7 +47,8 @@ final class StorageLocator {
     /// Returns the paths that the other methods query for a definition.
     static Stream<String> sources(List<HostUse> uses) {
         return uses.stream()
-                .filter(it -> it.role() != HostUse.Role.BRIDGE)
+                .filter(it ->
+                        it.role() != HostUse.Role.BRIDGE && it.role() != HostUse.Role.HOST_DISK)
                 .map(HostUse::source)
                 .flatMap(it ->
                         it.matches("/.+/.+")
@@ -88,15 +89,16 @@ final class StorageLocator {
     /// @throws Failure if another host could not use a required file, unless `isForced` is set
     List<String> resources(String vm, List<HostUse> uses, NodeName home, boolean isForced) {
         for (HostUse use : uses)
-            if (use.isRequiredFile() && !isForced)
+            if ((use.isRequiredFile() || use.role() == HostUse.Role.HOST_DISK) && !isForced)
                 obstacle(use, home)
                         .ifPresent(it -> {
                             throw new Failure(
                                     ExitCodes.BLOCKED,
-                                    "%s could not run on every host: %s If the hosts that may run it do share this file, add --force.\nNothing has been changed."
+                                    "%s could not run on every host: %s If the hosts that may run it do share it, add --force.\nNothing has been changed."
                                             .formatted(vm, it));
                         });
         return uses.stream()
+                .filter(it -> it.role() != HostUse.Role.HOST_DISK)
                 .flatMap(it -> on(home).resource(it.source()).stream())
                 .distinct()
                 .toList();
@@ -104,6 +106,10 @@ final class StorageLocator {
 
     private Optional<String> obstacle(HostUse use, NodeName home) {
         String source = use.source();
+        if (use.role() == HostUse.Role.HOST_DISK)
+            return Optional.of(
+                    "its %s is a device of %s, and another host would use a different disk. Move it to shared storage."
+                            .formatted(source, home));
         var lacking = new ArrayList<>(hosts.online());
         on(home).resource(source)
                 .ifPresent(it -> lacking.retainAll(ActiveOnHost.hosts(document, it)));

@@ -212,4 +212,15 @@ class AddTest {
                 "mail is stopped");
         assertEquals(config, vms.hosts.files.get("kvm1:/etc/xen/post.cfg"));
     }
+
+    @Test
+    void aDiskThatIsADeviceOfOneHostIsRefused() {
+        vms.hosts.domains.put(
+                "kvm2:db",
+                xml("db", "")
+                        .replace("type='file'", "type='nvme'")
+                        .replace("<source file=''/>", "<source type='pci' namespace='1'/>"));
+        vms.expectRefusal("add db", 12, "its disk vda (nvme) is a device of kvm2");
+        vms.expect("add db --force", 0);
+    }
 }

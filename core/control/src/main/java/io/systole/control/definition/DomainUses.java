@@ -65,6 +65,7 @@ final class DomainUses {
 
     private void device(Element device) {
         String type = device.attribute("type", "");
+        secrets(device);
         switch (device.name()) {
             case "disk" -> disk(device);
             case "filesystem" -> sharedDirectory(device);
@@ -74,6 +75,10 @@ final class DomainUses {
                 if (value(device, "source", "startupPolicy").equals("optional"))
                     obstacle(Kind.POSSIBLE, "an optional device of its host");
                 else passedThrough(device);
+                if (type.equals("scsi") && device.child("readonly").isEmpty())
+                    DomainXml.below(device, "source", "adapter")
+                            .forEach(it ->
+                                    use(Role.HOST_DISK, "disk at " + it.attribute("name", "")));
             }
             case "input" -> {
                 if (type.matches("passthrough|evdev")) passedThrough(device);
@@ -111,6 +116,18 @@ final class DomainUses {
         }
     }
 
+    /// Records the secrets for encryption and authentication as unchecked. libvirt may keep a secret in memory only, so a missing
+    /// file would prove nothing.
+    private void secrets(Element device) {
+        device.selfAndDescendants()
+                .flatMap(it ->
+                        (it.is("secret")
+                                        ? it.attribute("uuid").or(() -> it.attribute("usage"))
+                                        : it.attribute("secret").filter(_ -> it.is("encryption")))
+                                .stream())
+                .forEach(it -> unchecked.add("the libvirt secret " + it));
+    }
+
     /// Records an element as unchecked if it contains a path.
     private void unknown(Element element) {
         element.selfAndDescendants()
@@ -127,8 +144,13 @@ final class DomainUses {
 
     private void disk(Element element) {
         var disk = new DomainDisk(element);
-        if (element.attribute("type", "").matches("nvme|vhostvdpa")) passedThrough(element);
-        else if (element.attribute("type", "").equals("vhostuser")) unknown(element);
+        String type = element.attribute("type", "");
+        if (type.matches("nvme|vhostvdpa")) {
+            passedThrough(element);
+            use(Role.HOST_DISK, "disk %s (%s)".formatted(disk.target(), type));
+            return;
+        }
+        if (type.equals("vhostuser")) unknown(element);
         if (disk.isTransient()) obstacle(Kind.SETTING, "a <transient> disk");
         Role role =
                 disk.isOptional() ? Role.OPTIONAL : disk.isWritable() ? Role.DISK : Role.READ_ONLY;

@@ -5,11 +5,13 @@ import java.util.List;
 
 /// A file, device or bridge of the host that a guest uses.
 ///
-/// @param source an absolute path, `POOL/VOLUME`, or the name of a bridge
+/// @param source an absolute path, `POOL/VOLUME`, the name of a bridge, or the description of a [Role#HOST_DISK]
 public record HostUse(Role role, String source) {
     public enum Role {
         /// A disk that the guest writes to.
         DISK,
+        /// A disk that is a device of one host, and has no path. Another host would take a different disk for it.
+        HOST_DISK,
         /// A directory that the guest writes to.
         DIRECTORY,
         /// A backing file, an ISO image, a kernel or firmware. Each host may have a copy of its own.

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -30,9 +31,15 @@ final class XenConfig {
     private static final Pattern READ_ONLY =
             Pattern.compile("(?:^|[,:])\\s*(?:(?:access=)?ro?|(?:devtype=)?cdrom)\\s*(?:,|$)");
 
-    /// A disk that a script provides, such as iSCSI and DRBD.
-    private static final Pattern SCRIPTED =
-            Pattern.compile("script=|(?:^|,)\\s*(?:drbd|iscsi|e?nbd):");
+    /// A disk that a script or the network provides, such as DRBD and iSCSI. The group is the script or the protocol.
+    private static final Pattern REMOTE =
+            Pattern.compile(
+                    "script=(?:[\\w./-]*/)?([\\w.-]*)|(?:^|,)\\s*(?:target=)?(?:\\w+:)*?(drbd|iscsi|e?nbd|rbd|[\\w+]+(?=://)):");
+
+    /// The device in the guest.
+    private static final Pattern DEVICE =
+            Pattern.compile(
+                    "(?:^|,)\\s*(?:vdev=|ioemu:)?((?:xvd|hd|sd)[a-z]{1,2}\\d*)\\s*(?:[,:]|$)");
 
     private static final Pattern BRIDGE = Pattern.compile("(?:^|,)\\s*bridge\\s*=\\s*([\\w-]+)");
 
@@ -70,11 +77,22 @@ final class XenConfig {
                 uses(settings),
                 obstacles(settings),
                 settings.getOrDefault("disk", List.of()).stream()
-                        .filter(it -> SCRIPTED.matcher(it).find())
-                        .map(it -> "disk " + it)
+                        .flatMap(it -> describeRemote(it).stream())
                         .toList(),
                 Optional.empty(),
                 true);
+    }
+
+    /// Names a remote disk by its device and its script or protocol. The rest of its specification may hold a password.
+    private static Optional<String> describeRemote(String disk) {
+        Matcher remote = REMOTE.matcher(disk);
+        if (!remote.find()) return Optional.empty();
+        Matcher device = DEVICE.matcher(disk);
+        return Optional.of(
+                "%s (%s)"
+                        .formatted(
+                                device.find() ? "disk " + device.group(1) : "a disk",
+                                Objects.requireNonNullElse(remote.group(1), remote.group(2))));
     }
 
     private static List<String> values(String text) {
@@ -94,7 +112,7 @@ final class XenConfig {
         var uses = new ArrayList<HostUse>();
         for (String disk : settings.getOrDefault("disk", List.of())) {
             Matcher target = TARGET.matcher(disk);
-            if (!SCRIPTED.matcher(disk).find() && target.find())
+            if (!REMOTE.matcher(disk).find() && target.find())
                 uses.add(
                         new HostUse(
                                 READ_ONLY.matcher(disk).find() ? Role.READ_ONLY : Role.DISK,

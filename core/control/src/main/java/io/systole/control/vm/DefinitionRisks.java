@@ -22,7 +22,9 @@ public record DefinitionRisks(String vm, Definition definition, StorageResources
         for (String it : definition.unchecked()) found.add(new Found(vm, Kind.NOT_CHECKED, it));
         for (HostUse use : definition.uses()) {
             if (use.role() == HostUse.Role.BRIDGE || use.isState()) continue;
-            if (!use.source().startsWith("/"))
+            if (use.role() == HostUse.Role.HOST_DISK)
+                found.add(new Found(vm, Kind.LOCAL_DISK, "the " + use.source()));
+            else if (!use.source().startsWith("/"))
                 found.add(new Found(vm, Kind.NOT_CHECKED, "the volume " + use.source()));
             else if (use.isData()
                     && storage.locate(use.source()).exists()

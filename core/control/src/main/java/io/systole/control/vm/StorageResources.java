@@ -20,8 +20,10 @@ import java.util.stream.Stream;
 
 /// Finds the cluster resource that provides the storage for a path: a file system, a volume group, DRBD or iSCSI.
 public final class StorageResources {
-    /// Device names that the kernel assigns. On another host such a name means another disk.
-    private static final String KERNEL_NAMES = "/dev/(sd|vd|xvd|hd|nvme|md|loop|dm-)[^/]*";
+    /// Device names that the kernel assigns, or that name a port of the host. On another host such a name means another disk.
+    private static final String KERNEL_NAMES =
+            "/dev/((sd|vd|xvd|hd|nvme|md|loop|dm-)[^/]*|(pmem|mmcblk|zd|nbd|rbd|bcache)\\d[^/]*"
+                    + "|disk/by-path/pci-[^/]*-(ata|nvme|usb|scsi)-[^/]*)";
 
     /// @param resource the primitive, or its clone
     private record Mount(String directory, String resource) {}

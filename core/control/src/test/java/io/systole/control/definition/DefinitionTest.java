@@ -83,7 +83,7 @@ class DefinitionTest {
         assertEquals(2, guest.cpus());
         assertEquals(
                 List.of("DISK /dev/vg/mail", "DISK /srv/b.img", "READ_ONLY /x.iso"), uses(guest));
-        assertEquals(List.of("disk drbd:mail,xvdc,w"), guest.unchecked());
+        assertEquals(List.of("disk xvdc (drbd)"), guest.unchecked());
     }
 
     private static List<String> uses(Definition definition) {
