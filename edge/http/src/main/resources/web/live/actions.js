@@ -33,14 +33,19 @@ export function consider(action, done) {
  * @param {!Action} action
  * @param {?api.Plan} plan as it was shown
  * @param {boolean=} acceptsRefusal whether the outage or risk that the server has named is accepted, too
+ * @param {string=} tag the ETag of the configuration that the plan is based on
  */
-export async function confirm(action, plan, acceptsRefusal = false) {
+export async function confirm(action, plan, acceptsRefusal = false, tag = '') {
     if (page.isSending) return;
     const accepts = acceptsRefusal || Boolean(plan?.outages.length || plan?.pinned?.length);
     const done = page.considered?.done ?? null;
     page.isSending = true;
     draw();
-    const isAccepted = await send(action.requests({plan, accepts, now: now()}));
+    /** @type {!Object<string, string>} */
+    const headers = {};
+    if (plan && accepts && !acceptsRefusal) headers['Systole-Accepted-Outages'] = plan.outages.map((it) => encodeURIComponent(it.vm)).join(',') || '-';
+    if (plan?.changes?.length && tag) headers['If-Match'] = tag;
+    const isAccepted = await send(action.requests({plan, accepts, now: now()}), headers);
     page.isSending = false;
     page.considered = isAccepted ? null : {action, done};
     if (isAccepted) {
@@ -53,12 +58,13 @@ export async function confirm(action, plan, acceptsRefusal = false) {
 
 /**
  * @param {!Array<!Request>} requests
+ * @param {!Object<string, string>=} headers for each of them
  * @return {!Promise<boolean>} whether all were accepted. The first refusal ends it
  */
-async function send(requests) {
+async function send(requests, headers) {
     page.problem = null;
     try {
-        for (const {method, path, body} of requests) await call(method, path, body);
+        for (const {method, path, body} of requests) await call(method, path, body, headers);
         return true;
     } catch (refusal) {
         if (!(refusal instanceof Refusal)) throw refusal;

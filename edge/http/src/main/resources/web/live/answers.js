@@ -1,11 +1,11 @@
 import * as api from '../model/api.js';
 import {draw, drawSoon, now, page} from './page.js';
-import {Refusal, call} from './server.js';
+import {Refusal, callWithTag} from './server.js';
 
 /**
- * An answer of the server, as far as it is there. `at` is the cluster's time when it was asked.
+ * An answer of the server, as far as it is there. `at` is the cluster's time when it was asked, `tag` the ETag of the configuration that a plan is based on.
  *
- * @typedef {{value: ?, problem: ?api.Problem, at: number}}
+ * @typedef {{value: ?, problem: ?api.Problem, at: number, tag: string}}
  */
 export let Answer;
 
@@ -34,7 +34,7 @@ export function ask(path, body, pace = PACE) {
     const key = keyOf(path, body);
     const here = performance.now();
     const entry = entries.get(key) ?? {
-        answer: {value: null, problem: null, at: 0},
+        answer: {value: null, problem: null, at: 0, tag: ''},
         changes: -1,
         asked: -pace,
         isAsking: false,
@@ -61,11 +61,11 @@ async function fetchAnswer(entry, path, body) {
     entry.isAsking = true;
     try {
         const time = encodeURIComponent(new Date(at).toISOString());
-        const value = await call(body === undefined ? 'GET' : 'POST', path.replace('{now}', time), body);
-        entry.answer = {value, problem: null, at};
+        const {value, tag} = await callWithTag(body === undefined ? 'GET' : 'POST', path.replace('{now}', time), body);
+        entry.answer = {value, problem: null, at, tag};
     } catch (refusal) {
         if (!(refusal instanceof Refusal)) throw refusal;
-        entry.answer = {value: entry.answer.value, problem: refusal.problem, at: entry.answer.at};
+        entry.answer = {value: entry.answer.value, problem: refusal.problem, at: entry.answer.at, tag: entry.answer.tag};
         const {status} = refusal.problem;
         // A busy server may answer later, also if nothing changes in the cluster.
         if (!status || status >= 500) entry.changes = -1;

@@ -15,10 +15,22 @@ export class Refusal extends Error {
  * @param {string} method
  * @param {string} path below `/v1/`
  * @param {*=} body
+ * @param {!Object<string, string>=} headers
  * @return {!Promise<?>} the answer's JSON, or null where there is none
  */
-export async function call(method, path, body) {
-    const init = {method, headers: {'Accept': 'application/json'}};
+export async function call(method, path, body, headers) {
+    return (await callWithTag(method, path, body, headers)).value;
+}
+
+/**
+ * @param {string} method
+ * @param {string} path
+ * @param {*=} body
+ * @param {!Object<string, string>=} headers
+ * @return {!Promise<{value: ?, tag: string}>} the answer with its ETag, which may be empty
+ */
+export async function callWithTag(method, path, body, headers = {}) {
+    const init = {method, headers: {'Accept': 'application/json', ...headers}};
     if (body !== undefined) {
         init.headers['Content-Type'] = 'application/json';
         init.body = JSON.stringify(body);
@@ -30,7 +42,7 @@ export async function call(method, path, body) {
         throw new Refusal({title: 'No answer', status: 0, detail: 'The server does not answer.'});
     }
     const text = await response.text();
-    if (response.ok) return text ? JSON.parse(text) : null;
+    if (response.ok) return {value: text ? JSON.parse(text) : null, tag: response.headers.get('ETag') ?? ''};
     if (response.status === 401) page.link = 'signed-out';
     throw new Refusal(problem(response, text));
 }

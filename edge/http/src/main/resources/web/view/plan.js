@@ -48,7 +48,7 @@ function content(action) {
             ${plan && !plan.refusals.length ? effects(plan, action) : nothing}</div>
         <div class="actions">${isPossible
             ? confirmButton(needsConsent ? 'Accept that, and continue' : confirmation(action.title, plan),
-                () => confirm(action, plan, needsConsent), needsConsent || Boolean(plan?.outages.length))
+                () => confirm(action, plan, needsConsent, answer?.tag), needsConsent || Boolean(plan?.outages.length))
             : nothing}
             <button class="button" type="button" @click=${() => consider(null)}>${isPossible ? 'Cancel' : 'Close'}</button></div>
         ${command(action.line)}`;

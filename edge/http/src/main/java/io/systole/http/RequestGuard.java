@@ -3,6 +3,7 @@ package io.systole.http;
 import io.javalin.http.Context;
 import io.systole.http.WebUiFiles.WebUiFile;
 import io.systole.http.api.ApiResponse;
+import io.systole.http.api.QueryExecutor;
 import io.systole.http.api.Refusal;
 import io.systole.http.api.Route;
 import io.systole.http.api.Route.Access;
@@ -33,7 +34,8 @@ record RequestGuard(CallerIdentifier callers) {
                     var call = new JavalinRequest(context, caller, route.takes());
                     if (route.access() != Access.EVERYBODY) call.user();
                     if (route.access() == Access.OPERATORS) call.user().checkMayChange();
-                    ApiResponse response = route.handler().answer(call);
+                    ApiResponse response =
+                            QueryExecutor.onBehalfOf(caller, () -> route.handler().answer(call));
                     skipBody(context);
                     ResponseWriter.send(
                             context, response, () -> callers.mayStillSee(context, call.user()));

@@ -19,8 +19,10 @@ final class ResponseWriter {
             throws IOException, InterruptedException {
         context.header("Cache-Control", "no-store");
         switch (answer) {
-            case ApiResponse.Data<?>(var json) ->
-                    context.contentType("application/json").result(json);
+            case ApiResponse.Data<?>(var json, var tag) -> {
+                tag.ifPresent(it -> context.header("ETag", it));
+                context.contentType("application/json").result(json);
+            }
             case ApiResponse.Text(var type, var text, var headers) -> {
                 headers.forEach(context::header);
                 context.contentType(type).result(text);

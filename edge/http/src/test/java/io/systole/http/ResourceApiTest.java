@@ -1,9 +1,18 @@
 package io.systole.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,5 +85,74 @@ class ResourceApiTest {
     @Test
     void doctorHasItsFindings() throws Exception {
         server.expect(200, "\"severity\"", "GET", "/v1/doctor", "");
+    }
+
+    private HttpResponse<String> post(String path, String header, String value) throws Exception {
+        return server.send(
+                server.request(path)
+                        .header("Content-Type", "application/json")
+                        .header(header, value)
+                        .POST(BodyPublishers.noBody()));
+    }
+
+    private String tag() throws Exception {
+        return server.get("/v1/configuration").headers().firstValue("ETag").orElseThrow();
+    }
+
+    @Test
+    void aRollbackIsRefusedIfTheConfigurationHasChangedSinceItsPreview() throws Exception {
+        server.expect(202, "", "POST", "/v1/resources/mail/unmanage", "");
+        String rollback = "/v1/configurations/%s/rollback".formatted(tag().replace("\"", ""));
+        server.change(it -> ResourceSettings.with(it, "mail", "is-managed", "true"));
+        String seen =
+                server.send("POST", "/v1/plan", "{}").headers().firstValue("ETag").orElseThrow();
+        assertEquals(tag(), seen);
+        server.expect(202, "", "POST", "/v1/resources/db/unmanage", "");
+
+        assertEquals(412, post(rollback, "If-Match", seen).statusCode());
+        assertEquals(Optional.of("false"), setting("db", "is-managed"));
+        assertEquals(202, post(rollback, "If-Match", tag()).statusCode());
+    }
+
+    @Test
+    void aRollbackWarnsThatItRestoresAccessRightsAndPasswords() throws Exception {
+        server.change(it -> ResourceSettings.withParameter(it, "db", "password", "old"));
+        String plan = "{'rollback': '%s'}".formatted(tag().replace("\"", ""));
+        server.change(it ->
+                ResourceSettings.withParameter(
+                        CibValues.withOption(it, "enable-acl", "true"), "db", "password", "new"));
+        server.expect(200, "also restores the access rights", "POST", "/v1/plan", plan);
+        server.expect(200, "also restores the passwords", "POST", "/v1/plan", plan);
+    }
+
+    @Test
+    void consentCanBeLimitedToTheOutagesThatWereShown() throws Exception {
+        String stop = "/v1/resources/db/stop?acceptOutages=true";
+        HttpResponse<String> refused = post(stop, "Systole-Accepted-Outages", "mail");
+        assertEquals(409, refused.statusCode(), refused.body());
+        var shown = TestServer.json(server.send("POST", "/v1/plan", "{\"stop\": [\"db\"]}"));
+        String names =
+                ((List<?>) Objects.requireNonNull(shown.get("outages")))
+                        .stream()
+                                .map(it -> String.valueOf(((Map<?, ?>) it).get("vm")))
+                                .collect(Collectors.joining(","));
+        assertEquals(202, post(stop, "Systole-Accepted-Outages", names).statusCode());
+    }
+
+    @Test
+    void onlyAViewersRepetitionsOfTheChecksAreLimited() throws Exception {
+        try (var guarded = TestServer.withSignIn()) {
+            for (int i = 0; i < 20; i++) assertEquals(200, repeatChecks(guarded, "otto"));
+            assertEquals(429, repeatChecks(guarded, "otto"));
+            for (int i = 0; i < 21; i++) assertEquals(200, repeatChecks(guarded, "anna"));
+        }
+    }
+
+    private static int repeatChecks(TestServer server, String user) throws Exception {
+        String login = Base64.getEncoder().encodeToString((user + ":secret").getBytes(UTF_8));
+        return server.send(
+                        server.request("/v1/checks?repeat=true")
+                                .header("Authorization", "Basic " + login))
+                .statusCode();
     }
 }

@@ -3,6 +3,8 @@ package io.systole.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.document.Element;
+import io.systole.cib.patch.CibVersion;
 import io.systole.control.access.UserRole;
 import io.systole.http.json.JsonReader;
 import io.systole.http.json.MalformedJson;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -149,6 +152,17 @@ final class TestServer implements AutoCloseable {
 
     HttpResponse<String> get(String path) throws Exception {
         return send(request(path));
+    }
+
+    /// Changes the cluster, and waits until the server's answers show it.
+    void change(UnaryOperator<Element> change) throws Exception {
+        Element before = cluster.document();
+        cluster.change(before, change.apply(before));
+        String index = CibVersion.of(cluster.document()).toString();
+        for (int i = 0; !index.equals(json(get("/v1/state")).get("index")); i++) {
+            assertTrue(i < 3000, "the server does not show " + index);
+            Thread.sleep(10);
+        }
     }
 
     static Map<?, ?> json(HttpResponse<String> response) throws MalformedJson {

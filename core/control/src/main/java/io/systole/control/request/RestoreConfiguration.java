@@ -1,11 +1,17 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.secret.ConfiguredValues;
+import io.systole.cib.secret.Secrets;
 import io.systole.control.edit.CibValues;
 import io.systole.control.view.ClusterView;
 import io.systole.control.workflow.EarlierConfiguration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The request of `systole config rollback`, which restores an earlier configuration.
 ///
@@ -36,6 +42,36 @@ public record RestoreConfiguration(String number, Element earlier, Element seen)
         return CibValues.hasSameConfiguration(plan.before().document(), seen)
                 ? Optional.empty()
                 : Optional.of("The configuration has changed since this was shown.");
+    }
+
+    @Override
+    public List<String> notes(ChangePlan plan) {
+        Element now = plan.before().document();
+        var notes = new ArrayList<String>();
+        if (!accessRights(now).equals(accessRights(plan.changed())))
+            notes.add(
+                    "Warning: this also restores the access rights (ACLs) of %s. A right that was taken away since comes back."
+                            .formatted(number));
+        var secrets = Secrets.of(now, earlier);
+        var former = ConfiguredValues.of(plan.changed());
+        if (ConfiguredValues.of(now).entrySet().stream()
+                .anyMatch(it ->
+                        !it.getValue().equals(former.getOrDefault(it.getKey(), it.getValue()))
+                                && !it.getValue()
+                                        .equals(secrets.masked(it.getKey().name(), it.getValue()))))
+            notes.add(
+                    "Warning: this also restores the passwords of %s, which may no longer be valid."
+                            .formatted(number));
+        return notes;
+    }
+
+    private static List<String> accessRights(Element document) {
+        return Stream.concat(
+                        CibValues.option(document, "enable-acl").stream(),
+                        CibValues.entries(document, "acls")
+                                .flatMap(Element::selfAndDescendants)
+                                .map(it -> it.name() + new TreeMap<>(it.attributes())))
+                .toList();
     }
 
     @Override

@@ -32,7 +32,14 @@ public final class Api {
         var routes = new ArrayList<Route>();
         routes.addAll(StateRoutes.of(feed));
         routes.addAll(SessionRoutes.of(users, host));
-        routes.addAll(new QueryRoutes(cluster, feed, executor, pastRoutes::restoring).routes());
+        routes.addAll(
+                new QueryRoutes(
+                                cluster,
+                                feed,
+                                executor,
+                                pastRoutes::restoring,
+                                new RateLimit(QueryRoutes.REPETITIONS_A_MINUTE))
+                        .routes());
         routes.add(OutputRoutes.of(feed, operated, executor));
         routes.addAll(new DrainRoutes(feed, submitter).routes());
         routes.addAll(BalanceRoutes.of(feed, submitter, executor));

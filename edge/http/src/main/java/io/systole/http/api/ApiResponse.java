@@ -5,14 +5,20 @@ import io.systole.http.json.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
+import java.util.Optional;
 
 /// The response that the handler of a [Route] returns. Errors are thrown as a [Refusal] instead.
 public sealed interface ApiResponse {
     /// @param json a record of type A, in one line
+    /// @param tag  its `ETag`
     @SuppressWarnings("UnusedTypeParameter") // A route promises answers of one type.
-    record Data<A extends Record>(String json) implements ApiResponse {
+    record Data<A extends Record>(String json, Optional<String> tag) implements ApiResponse {
+        Data<A> withTag(String value) {
+            return new Data<>(json, Optional.of(value));
+        }
+
         static <A extends Record> Data<A> of(A data) {
-            return new Data<>(Json.line(data));
+            return new Data<>(Json.line(data), Optional.empty());
         }
     }
 

@@ -86,7 +86,7 @@ record ConfigurationRoutes(
     }
 
     /// Returns the ETag: the CIB's version, without the part that changes with the status.
-    private static String tag(Element document) {
+    static String tag(Element document) {
         CibVersion version = CibVersion.of(document);
         return quoted(version.adminEpoch() + "." + version.epoch());
     }
@@ -133,7 +133,7 @@ record ConfigurationRoutes(
         };
     }
 
-    private static Refusal outdated() {
+    static Refusal outdated() {
         return Refusal.of(
                 412,
                 "Outdated",

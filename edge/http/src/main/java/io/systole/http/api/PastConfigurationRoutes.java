@@ -58,7 +58,11 @@ record PastConfigurationRoutes(
 
     private ApiResponse rollBack(ApiRequest call) throws InterruptedException {
         String number = call.pathParameter("number");
-        Request request = questions.work(() -> restoring(number, feed.present().document()));
+        Element present = feed.present().document();
+        if (call.header("If-Match")
+                .filter(it -> !it.equals(ConfigurationRoutes.tag(present)))
+                .isPresent()) throw ConfigurationRoutes.outdated();
+        Request request = questions.work(() -> restoring(number, present));
         changes.submit(call, request, RequestSubmitter.Outages.accepted(call.isSet(ACCEPT)));
         return new ApiResponse.Accepted(PATH);
     }

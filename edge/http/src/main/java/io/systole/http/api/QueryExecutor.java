@@ -5,12 +5,17 @@ import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.feed.LargeStackThread;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -30,24 +35,49 @@ public final class QueryExecutor implements AutoCloseable {
     /// The number of cached answers.
     private static final int KEPT = 100;
 
-    private final ThreadPoolExecutor threads =
-            new ThreadPoolExecutor(
-                    THREADS,
-                    THREADS,
-                    0,
-                    TimeUnit.SECONDS,
-                    new ArrayBlockingQueue<>(LONGEST_QUEUE),
-                    work -> LargeStackThread.of("question", work));
+    /// The most queries that one viewer may have queued or running.
+    private static final int VIEWERS_SHARE = LONGEST_QUEUE / 4;
+
+    /// The user whose request the current thread answers, if that user may not change the cluster.
+    private static final ScopedValue<String> VIEWER = ScopedValue.newInstance();
+
+    private final ThreadPoolExecutor threads = pool(THREADS);
+
+    /// Viewers have a thread of their own, so that they can't delay an operator's plan or change.
+    private final ThreadPoolExecutor viewersThread = pool(1);
+
+    private final Map<String, Semaphore> shares = new ConcurrentHashMap<>();
 
     private final SequencedMap<String, CompletableFuture<Data<?>>> answers = new LinkedHashMap<>();
     private @Nullable Element document;
+
+    private static ThreadPoolExecutor pool(int size) {
+        return new ThreadPoolExecutor(
+                size,
+                size,
+                0,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(LONGEST_QUEUE),
+                work -> LargeStackThread.of("question", work));
+    }
+
+    /// Answers a request. Its queries count as those of this user.
+    public static <T> T onBehalfOf(
+            Optional<User> user, ScopedValue.CallableOp<T, InterruptedException> request)
+            throws InterruptedException {
+        Optional<User> viewer = user.filter(it -> !it.mayChange());
+        return viewer.isEmpty()
+                ? request.call()
+                : ScopedValue.where(VIEWER, viewer.get().name()).call(request);
+    }
 
     /// @param about the CIB that the query is about
     /// @param key   the cache key, which must contain all that the answer depends on
     <A extends Record> Data<A> cached(Element about, String key, Supplier<A> answer)
             throws InterruptedException {
         @SuppressWarnings("unchecked") // Each key has answers of one type.
-        Data<A> data = (Data<A>) await(find(about, key, () -> Data.of(answer.get())));
+        Data<A> data =
+                (Data<A>) await(find(about, VIEWER.isBound() + key, () -> Data.of(answer.get())));
         return data;
     }
 
@@ -57,7 +87,7 @@ public final class QueryExecutor implements AutoCloseable {
     }
 
     int waiting() {
-        return threads.getQueue().size();
+        return threads.getQueue().size() + viewersThread.getQueue().size();
     }
 
     private synchronized CompletableFuture<Data<?>> find(
@@ -73,6 +103,13 @@ public final class QueryExecutor implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> submit(Supplier<T> work) {
+        if (!VIEWER.isBound()) return submit(work, threads);
+        Semaphore share = shares.computeIfAbsent(VIEWER.get(), _ -> new Semaphore(VIEWERS_SHARE));
+        if (!share.tryAcquire()) throw busy();
+        return submit(work, viewersThread).whenComplete((_, _) -> share.release());
+    }
+
+    private static <T> CompletableFuture<T> submit(Supplier<T> work, Executor threads) {
         long latest = System.nanoTime() + TIMEOUT.toNanos();
         try {
             return CompletableFuture.supplyAsync(
@@ -83,7 +120,7 @@ public final class QueryExecutor implements AutoCloseable {
                     },
                     threads);
         } catch (RejectedExecutionException full) {
-            throw busy();
+            return CompletableFuture.failedFuture(busy());
         }
     }
 
@@ -109,5 +146,6 @@ public final class QueryExecutor implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
+        viewersThread.shutdownNow();
     }
 }

@@ -32,7 +32,10 @@ record QueryRoutes(
         Cluster cluster,
         ClusterFeed feed,
         QueryExecutor questions,
-        BiFunction<String, Element, Request> restore) {
+        BiFunction<String, Element, Request> restore,
+        RateLimit repetitions) {
+    /// How often a viewer may have the prechecks repeated, which is work for root on all hosts.
+    static final int REPETITIONS_A_MINUTE = 20;
 
     /// @param findings the worst first
     public record Findings(List<Finding.Data> findings) {}
@@ -54,7 +57,7 @@ record QueryRoutes(
                         WhatIfRequest.class,
                         PlanReport.class,
                         "What would follow from changes and failures",
-                        (_, whatIf) -> plan(whatIf)),
+                        (call, whatIf) -> plan(call.user(), whatIf)),
                 Route.get(
                                 "/v1/checks",
                                 Checks.class,
@@ -86,21 +89,30 @@ record QueryRoutes(
                                         call.pathParameter("host"))));
     }
 
-    private Data<PlanReport> plan(WhatIfRequest whatIf) throws InterruptedException {
+    private Data<PlanReport> plan(User user, WhatIfRequest whatIf) throws InterruptedException {
         FeedSnapshot now = feed.latest();
 
-        if (!whatIf.maintain().isEmpty()
-                || NameValidator.hosts(now.document(), whatIf.drain()).stream()
-                        .anyMatch(it -> !Drain.isOn(now.document(), it))) cluster.repeatPrechecks();
+        boolean isDrain =
+                !whatIf.maintain().isEmpty()
+                        || NameValidator.hosts(now.document(), whatIf.drain()).stream()
+                                .anyMatch(it -> !Drain.isOn(now.document(), it));
+        // Beyond the limit the plan uses the latest results, which are at most a minute old.
+        if (isDrain && (user.mayChange() || repetitions.tryTake(user.name())))
+            cluster.repeatPrechecks();
         DaemonReports reports = cluster.reports();
-        return questions.cached(
-                now.document(),
-                "plan " + whatIf + reports.prechecks().problems() + reports.prechecks().missed(),
-                () ->
-                        whatIf.answer(
-                                now,
-                                now.snapshot().with(reports),
-                                number -> restore.apply(number, now.document())));
+        return questions
+                .cached(
+                        now.document(),
+                        "plan "
+                                + whatIf
+                                + reports.prechecks().problems()
+                                + reports.prechecks().missed(),
+                        () ->
+                                whatIf.answer(
+                                        now,
+                                        now.snapshot().with(reports),
+                                        number -> restore.apply(number, now.document())))
+                .withTag(ConfigurationRoutes.tag(now.document()));
     }
 
     private Data<Findings> doctor() throws InterruptedException {
@@ -116,7 +128,13 @@ record QueryRoutes(
     }
 
     private Data<Checks> checks(ApiRequest call) throws InterruptedException {
-        if (call.isSet("repeat")) cluster.repeatPrechecks();
+        if (call.isSet("repeat")) {
+            User user = call.user();
+            if (!user.mayChange())
+                repetitions.take(
+                        user.name(), user.name() + " has had the checks repeated too often.");
+            cluster.repeatPrechecks();
+        }
         HostPrechecks found = cluster.prechecks();
         List<LoadReport> loads =
                 feed.present().hostReports(LoadReport.TYPE).stream()

@@ -31,6 +31,26 @@ public final class RateLimit {
         if (counts.size() > MOST) counts.pollFirstEntry();
     }
 
+    /// Checks the limit and counts in one step, so that parallel requests can't pass it together.
+    synchronized void take(String caller, String what) {
+        check(caller, what);
+        count(caller);
+    }
+
+    /// Like [#take], but returns false instead of refusing.
+    synchronized boolean tryTake(String caller) {
+        if (isExceeded(caller)) return false;
+        count(caller);
+        return true;
+    }
+
+    /// Undoes [#take].
+    synchronized void giveBack(String caller) {
+        Count old = counts.remove(caller);
+        if (old != null && old.number() > 1)
+            counts.putLast(caller, new Count(old.number() - 1, old.since()));
+    }
+
     private synchronized boolean isExceeded(String caller) {
         Count count = counts.get(caller);
         return count != null

@@ -14,6 +14,8 @@ import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.lang.System.Logger.Level;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,6 +26,8 @@ import java.util.stream.Stream;
 /// Submits the operator requests that arrive over the API, as the command line does, but does not wait for their completion.
 final class RequestSubmitter {
     private static final System.Logger LOG = System.getLogger(RequestSubmitter.class.getName());
+
+    private static final String ACCEPTED_OUTAGES = "Systole-Accepted-Outages";
 
     /// Keeps a runaway script from keeping the cluster busy.
     private static final int CHANGES_A_MINUTE = 300;
@@ -51,7 +55,13 @@ final class RequestSubmitter {
     }
 
     /// An API caller can't be prompted, so the HTTP request itself says whether outages are accepted.
-    private record Caller(QueryExecutor questions, Outages outages, boolean isForced)
+    ///
+    /// @param limit the only resources whose outage is accepted, if the request names them
+    private record Caller(
+            QueryExecutor questions,
+            Outages outages,
+            Optional<List<String>> limit,
+            boolean isForced)
             implements RequestSubmission.Requester {
         @Override
         public Checked plan(Supplier<Checked> planning) throws InterruptedException {
@@ -59,8 +69,16 @@ final class RequestSubmitter {
         }
 
         @Override
-        public boolean getConsent(ChangePlan plan, List<String> interrupted) {
-            if (outages == Outages.ACCEPTED) return false;
+        public boolean getConsent(ChangePlan plan, List<String> all) {
+            boolean isAccepted = outages == Outages.ACCEPTED;
+            List<String> interrupted =
+                    all.stream()
+                            .filter(it ->
+                                    !isAccepted
+                                            || limit.filter(names -> !names.contains(it))
+                                                    .isPresent())
+                            .toList();
+            if (isAccepted && interrupted.isEmpty()) return false;
             Stream<String> harm =
                     interrupted.isEmpty()
                             ? plan.overriddenPins().stream().map(ChangePlan.OverriddenPin::describe)
@@ -90,11 +108,24 @@ final class RequestSubmitter {
         User user = call.user();
         if (isAlreadyApplied(request, feed.present(), call.isSet(Route.FORCE))) return;
         limit.check(user.name(), user.name() + " has made too many changes.");
-        var caller = new Caller(executor, outages, call.isSet(Route.FORCE));
+        var caller =
+                new Caller(
+                        executor,
+                        outages,
+                        call.header(ACCEPTED_OUTAGES).map(RequestSubmitter::names),
+                        call.isSet(Route.FORCE));
         RequestSubmission.submit(operated.apply(user), request, reason, caller)
                 .ifPresent(RequestSubmitter::refuse);
         limit.count(user.name());
         log(call, request.command());
+    }
+
+    private static List<String> names(String header) {
+        try {
+            return List.of(URLDecoder.decode(header, StandardCharsets.UTF_8).split(", *"));
+        } catch (IllegalArgumentException malformed) {
+            throw Refusal.malformed(ACCEPTED_OUTAGES + " must be percent-encoded.");
+        }
     }
 
     private static void refuse(RequestSubmission.Rejection rejection) {

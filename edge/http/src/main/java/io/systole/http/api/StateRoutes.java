@@ -24,7 +24,7 @@ final class StateRoutes {
                         "/v1/state",
                         ClusterStatus.class,
                         "The state of the cluster",
-                        _ -> new Data<>(feed.json())),
+                        _ -> new Data<>(feed.json(), Optional.empty())),
                 Route.getText(
                         "/v1/events",
                         "text/event-stream",

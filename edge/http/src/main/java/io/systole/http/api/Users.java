@@ -3,12 +3,19 @@ package io.systole.http.api;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 
 /// Signs users in by password, and recognizes them by their session cookie or basic authentication. It limits wrong passwords for
 /// each address.
 public final class Users {
     private static final int FAILURES_A_MINUTE = 10;
+
+    /// Passwords are checked one at a time. One address can fill only half of this queue.
+    private static final int MOST_WAITING = 2 * FAILURES_A_MINUTE;
 
     /// A working day.
     private static final Duration LONGEST_COOKIE = Duration.ofHours(12);
@@ -28,6 +35,10 @@ public final class Users {
     private final Passwords passwords;
     private final Sessions sessions = new Sessions();
     private final RateLimit failures = new RateLimit(FAILURES_A_MINUTE);
+    private final Semaphore waiting = new Semaphore(MOST_WAITING);
+
+    /// The headers that are being checked. The parallel requests of a script share one check.
+    private final Map<String, CompletableFuture<Optional<User>>> checks = new ConcurrentHashMap<>();
 
     public Users(Passwords passwords) {
         this.passwords = passwords;
@@ -47,6 +58,21 @@ public final class Users {
     private Optional<User> withHeader(String header, String address) {
         Optional<User> known = sessions.find(header);
         if (known.isPresent()) return known;
+        var own = new CompletableFuture<Optional<User>>();
+        var running = checks.putIfAbsent(header, own);
+        // If that check fails, this request gets its own answer.
+        if (running != null) return running.join().or(() -> checkHeader(header, address));
+        Optional<User> user = Optional.empty();
+        try {
+            user = checkHeader(header, address);
+            return user;
+        } finally {
+            own.complete(user);
+            checks.remove(header, own);
+        }
+    }
+
+    private Optional<User> checkHeader(String header, String address) {
         String[] parts = decoded(header.substring(BASIC.length())).split(":", 2);
         Optional<User> user =
                 parts.length < 2 ? Optional.empty() : check(parts[0], parts[1], address);
@@ -63,10 +89,30 @@ public final class Users {
     }
 
     Optional<User> check(String name, String password, String address) {
-        failures.check(address, "Too many wrong passwords came from " + address + ".");
-        Optional<User> user = passwords.check(name, password);
-        if (user.isEmpty()) failures.count(address);
-        return user;
+        // A password counts as wrong until it is checked.
+        failures.take(address, "Too many wrong passwords came from " + address + ".");
+        boolean isWrong = false;
+        try {
+            Optional<User> user = checkInTurn(name, password);
+            isWrong = user.isEmpty();
+            return user;
+        } finally {
+            if (!isWrong) failures.giveBack(address);
+        }
+    }
+
+    private Optional<User> checkInTurn(String name, String password) {
+        if (!waiting.tryAcquire())
+            throw Refusal.of(
+                    429,
+                    "Too many requests",
+                    "Too many passwords are waiting to be checked.",
+                    "Try again in a few seconds.");
+        try {
+            return passwords.check(name, password);
+        } finally {
+            waiting.release();
+        }
     }
 
     /// @return the token for the cookie
