@@ -67,11 +67,13 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
                                         Matcher.quoteReplacement(
                                                 values[Integer.parseInt(place.group(1))]
                                                         .toString())))
-                .map(word ->
-                        PLAIN.matcher(word).matches()
-                                ? word
-                                : "'" + word.replace("'", "'\\''") + "'")
+                .map(Commands::quoted)
                 .collect(joining(" "));
+    }
+
+    /// Returns the text as one word of a shell command.
+    public static String quoted(String word) {
+        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /// Returns the tool's command. If the tool has none, returns Systole's command, or else that of Pacemaker's tools.

@@ -2,6 +2,7 @@ package io.systole.cib.status;
 
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
+import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
 import io.systole.model.StepNumber;
 import java.time.Instant;
@@ -39,9 +40,9 @@ public record FailedCheck(
         }
     }
 
-    /// Replaces control characters in the output, because a guest may have written it.
+    /// Neutralizes the output, because a guest may have written it.
     public FailedCheck {
-        output = output.replaceAll("\\p{Cc}", " ").strip();
+        output = ForeignText.plain(output).strip();
     }
 
     /// Parses the meta-attribute. Empty for a value that neither Systole nor its script `check-guest` has written.
@@ -51,7 +52,7 @@ public record FailedCheck(
         return Optional.of(
                 new FailedCheck(
                         resource,
-                        new NodeName(words[1]),
+                        new NodeName(ForeignText.name(words[1])),
                         Instant.ofEpochSecond(Long.parseLong(words[0])),
                         Stream.of(Occasion.values())
                                 .filter(it -> it.word().equals(words[2]))
@@ -70,7 +71,8 @@ public record FailedCheck(
                 || !entry.hasFailed()
                 || entry.exitCode() == ExitCode.NOT_RUNNING) return Optional.empty();
         String output =
-                entry.attribute("exit-reason", "")
+                entry.exitReason()
+                        .orElse("")
                         .replaceFirst("^Monitor command .*? with output: ", "");
         if (entry.status() == ExecutionStatus.TIMED_OUT.code()) output = "it has timed out";
         boolean hasRun = !output.startsWith(NOT_CHECKED);

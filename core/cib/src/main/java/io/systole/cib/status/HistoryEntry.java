@@ -3,6 +3,7 @@ package io.systole.cib.status;
 import io.systole.cib.document.Attributed;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
+import io.systole.model.ForeignText;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
@@ -99,6 +100,11 @@ public final class HistoryEntry implements Attributed {
     /// entries are also rewritten whenever a host joins.
     public boolean isRewritten() {
         return attribute("crm-debug-origin", "").equals(REWRITTEN);
+    }
+
+    /// Returns the agent's message about the result, unless it is blank. It may quote a secret.
+    public Optional<String> exitReason() {
+        return attribute("exit-reason").filter(it -> !it.isBlank()).map(ForeignText::plain);
     }
 
     /// Returns the key under which the executor knows the operation.

@@ -1,5 +1,6 @@
 package io.systole.cib.status;
 
+import io.systole.model.ForeignText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +24,10 @@ public sealed interface HostFact {
     ///
     /// @param subject the missing file or bridge, the name of the other domain, or the error
     record Unfit(String resource, Defect defect, String subject) implements HostFact {
+        public Unfit {
+            subject = ForeignText.plain(subject);
+        }
+
         /// @param where such as "there" or "on kvm4"
         public String describe(String where) {
             return switch (defect) {

@@ -1,6 +1,7 @@
 package io.systole.cib.status;
 
 import io.systole.cib.document.Element;
+import io.systole.model.ForeignText;
 import io.systole.model.LenientParser;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,8 +68,8 @@ public sealed interface MigrationReport {
             String[] words = each.split(" ", 3);
             if (words.length < 3) continue;
             switch (words[1]) {
-                case "aborted" -> reports.add(new Aborted(words[0], words[2]));
-                case "failed" -> reports.add(new Failed(words[0], words[2]));
+                case "aborted" -> reports.add(new Aborted(words[0], ForeignText.plain(words[2])));
+                case "failed" -> reports.add(new Failed(words[0], ForeignText.plain(words[2])));
                 case "paused" ->
                         LenientParser.integer(words[2])
                                 .ifPresent(it ->

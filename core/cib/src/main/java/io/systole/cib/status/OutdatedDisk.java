@@ -2,6 +2,7 @@ package io.systole.cib.status;
 
 import static java.util.stream.Collectors.joining;
 
+import io.systole.model.ForeignText;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -42,6 +43,7 @@ public record OutdatedDisk(String target, String defined, String used) {
     /// Describes the problem as a clause about the VM.
     public String describe() {
         return "its definition names %s for the disk %s, but its latest data is in %s"
-                .formatted(defined, target, used);
+                .formatted(defined, target, used)
+                .transform(ForeignText::plain);
     }
 }

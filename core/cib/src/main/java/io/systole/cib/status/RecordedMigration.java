@@ -59,7 +59,7 @@ public record RecordedMigration(
     public boolean foundNothingToMigrate() {
         return isDeparture()
                 && (entry.exitCode() == ExitCode.NOT_RUNNING
-                        || entry.attribute("exit-reason", "").endsWith("Not active locally!"));
+                        || entry.exitReason().orElse("").endsWith("Not active locally!"));
     }
 
     /// Whether the agent has exited by itself.

@@ -1,6 +1,7 @@
 package io.systole.control.edit;
 
 import io.systole.cib.document.Element;
+import io.systole.model.ForeignText;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.CancelledMigrations;
@@ -70,7 +71,7 @@ public final class Drain {
 
     /// Returns the reason for the drain, if one was given.
     public static Optional<String> reason(Element document, NodeName host) {
-        return CibValues.attribute(document, host, REASON);
+        return CibValues.attribute(document, host, REASON).map(ForeignText::plain);
     }
 
     /// Ends the standby. The resources that were drained from the host stay where they are now.

@@ -2,6 +2,7 @@ package io.systole.control.edit;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
+import io.systole.model.ForeignText;
 import io.systole.model.LenientParser;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class ResourceSettings {
 
     /// Returns the reason that an operator gave for the latest request about the resource.
     public static Optional<String> reason(Element document, String resource) {
-        return value(document, resource, REASON);
+        return value(document, resource, REASON).map(ForeignText::plain);
     }
 
     public static Element withReason(Element document, String resource, String reason) {

@@ -6,6 +6,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
+import io.systole.model.ForeignText;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,10 @@ import java.util.Map;
 public record FollowedDisks(Instant at, String resource, String change) {
     /// The meta-attribute with the latest change.
     public static final String ATTRIBUTE = "disks-followed";
+
+    public FollowedDisks {
+        change = ForeignText.plain(change);
+    }
 
     public static String describe(List<OutdatedDisk> disks) {
         return disks.stream()

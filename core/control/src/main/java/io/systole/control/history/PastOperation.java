@@ -107,8 +107,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
     /// Returns why the operation has failed, if it has.
     Optional<String> failure() {
         if (isPending() || hasSucceeded()) return Optional.empty();
-        String reason = entry.attribute("exit-reason", "");
-        if (!reason.isEmpty()) return Optional.of(reason);
+        if (entry.exitReason().isPresent()) return entry.exitReason();
         boolean timedOut = entry.status() == ExecutionStatus.TIMED_OUT.code();
         return Optional.of(
                 timedOut ? "timed out" : ExitCode.text(entry.exitCode()).toLowerCase(Locale.ROOT));

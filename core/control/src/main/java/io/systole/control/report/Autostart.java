@@ -1,12 +1,17 @@
 package io.systole.control.report;
 
 import io.systole.model.Commands;
+import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
 
 /// A precheck finding: a host starts a VM at boot, outside the cluster's control.
 ///
 /// @param file the link or definition that makes it do so
 public record Autostart(String resource, NodeName host, String file) {
+
+    public Autostart {
+        file = ForeignText.plain(file);
+    }
 
     private boolean isXen() {
         return file.startsWith("/etc/xen/");

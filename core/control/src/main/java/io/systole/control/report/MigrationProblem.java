@@ -1,6 +1,7 @@
 package io.systole.control.report;
 
 import io.systole.cib.status.HostFact;
+import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
@@ -8,6 +9,10 @@ import java.util.Optional;
 ///
 /// @param subject the file, bridge, name or error
 public record MigrationProblem(String resource, NodeName host, Kind kind, String subject) {
+    public MigrationProblem {
+        subject = ForeignText.plain(subject);
+    }
+
     public enum Kind {
         DEFINITION_MISSING,
         /// The definition on the host names another domain.

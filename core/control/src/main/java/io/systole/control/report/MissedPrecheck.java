@@ -1,5 +1,6 @@
 package io.systole.control.report;
 
+import io.systole.model.ForeignText;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
@@ -21,6 +22,10 @@ public record MissedPrecheck(
         Optional<NodeName> target,
         String detail) {
     private static final int MAX_WARNINGS = 5;
+
+    public MissedPrecheck {
+        detail = ForeignText.plain(detail);
+    }
 
     public enum Reason {
         REPORTS_UNREADABLE,

@@ -1,6 +1,7 @@
 package io.systole.control.report;
 
 import io.systole.cib.document.Element;
+import io.systole.model.ForeignText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,10 @@ import java.util.Locale;
 public record SchedulerNotice(Kind kind, String detail) {
     /// The prefix of the names of these attributes.
     public static final String PREFIX = "systole-notice-";
+
+    public SchedulerNotice {
+        detail = ForeignText.plain(detail);
+    }
 
     public enum Kind {
         /// Systole can't read the CIB.

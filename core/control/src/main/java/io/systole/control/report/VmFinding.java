@@ -1,5 +1,7 @@
 package io.systole.control.report;
 
+import io.systole.model.Commands;
+import io.systole.model.ForeignText;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
@@ -16,6 +18,10 @@ import java.util.stream.Stream;
 /// @param subject  the file, the device or the error
 public record VmFinding(String resource, Optional<NodeName> host, Kind kind, String subject) {
     public static final String ALL = "*";
+
+    public VmFinding {
+        subject = ForeignText.plain(subject);
+    }
 
     /// The kinds, the worst first. `status` shows those up to [#MEDIUM_CHANGED].
     public enum Kind {
@@ -175,7 +181,7 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
                             "Let Systole manage it, without a restart: systole edit --sync";
                     case NOT_CHECKED -> "Make sure that each host provides it.";
                 };
-        return template.formatted(resource, where(), subject);
+        return template.formatted(resource, where(), Commands.quoted(subject));
     }
 
     /// Returns [#describe] as a full sentence.

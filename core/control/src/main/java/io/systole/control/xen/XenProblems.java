@@ -1,7 +1,10 @@
 package io.systole.control.xen;
 
+import static io.systole.model.Commands.quoted;
+
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.LeftoverDomain.Kind;
+import io.systole.model.ForeignText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +31,7 @@ public final class XenProblems {
     private static Optional<LeftoverDomain> leftover(
             XenDomainReport copy, LeftoverRemoval removal) {
         String vm = copy.resource();
-        String name = copy.domain().name();
+        String name = ForeignText.plain(copy.domain().name());
         String what =
                 removal instanceof LeftoverRemoval.Unanswered
                         ? "%s has a domain %s, although no migration of %s is known to be under way."
@@ -131,10 +134,6 @@ public final class XenProblems {
                         "%s is paused on %s, although its agent reports it as running."
                                 .formatted(vm, guest.host()),
                         "To resume it, on " + guest.host(),
-                        "xl unpause " + quoted(domain.name())));
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w.:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+                        "xl unpause " + quoted(ForeignText.plain(domain.name()))));
     }
 }

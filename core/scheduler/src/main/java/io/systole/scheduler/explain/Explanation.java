@@ -1,5 +1,6 @@
 package io.systole.scheduler.explain;
 
+import io.systole.model.ForeignText;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
@@ -189,6 +190,7 @@ public final class Explanation {
         if (Cause.reasons(causes).stream().noneMatch(Reason.Requested.class::isInstance))
             primitive
                     .meta(LocationOrigins.NOTE)
+                    .map(ForeignText::plain)
                     .ifPresent(note ->
                             causes.add(new Reason.Note(primitive.plainName(), note).asLeaf()));
         return new Why(decided().outcome(primitive), causes);

@@ -6,6 +6,7 @@ import io.systole.cib.rule.Condition;
 import io.systole.cib.rule.RuleContext;
 import io.systole.cib.rule.RuleEvaluator;
 import io.systole.cib.rule.RuleText;
+import io.systole.model.ForeignText;
 import io.systole.model.LenientParser;
 import io.systole.model.Score;
 import io.systole.model.SpellingSuggestion;
@@ -51,7 +52,8 @@ final class LocationOrigins {
         if (!(index.definition(part.by()).orElse(null) instanceof LocationDefinition location))
             return List.of();
         String resource = location.attribute("rsc", "");
-        var note = inventory.resource(resource).flatMap(it -> it.meta(NOTE));
+        var note =
+                inventory.resource(resource).flatMap(it -> it.meta(NOTE)).map(ForeignText::plain);
         return RequestedLocation.of(location)
                 .map(it -> List.of(new Reason.Requested(resource, it, note).asLeaf()))
                 .orElseGet(() -> rule(location, node, true));
@@ -178,7 +180,11 @@ final class LocationOrigins {
         node.attribute(name).ifPresent(others::remove);
         var found =
                 new Reason.Attribute(
-                        node.name(), name, node.attribute(name), List.copyOf(others), writer(name));
+                        node.name(),
+                        name,
+                        node.attribute(name).map(ForeignText::plain),
+                        others.stream().map(ForeignText::plain).toList(),
+                        writer(name));
         if (inventory.nodes().stream().anyMatch(it -> it.attribute(name).isPresent()))
             return found.asLeaf();
         var alike = new SpellingSuggestion(node.attributes().keySet()).nearest(name).stream();

@@ -283,8 +283,7 @@ final class OwnCauses {
                             + ", or what it needs, is not installed";
         if (entry.exitCode() == ExitCode.NOT_CONFIGURED)
             result = "its agent reports a wrong configuration, which bans it from all nodes";
-        var exitReason =
-                entry.attribute("exit-reason").filter(it -> !it.isBlank()).map(withoutSecrets);
+        var exitReason = entry.exitReason().map(withoutSecrets);
         String name = failed.resource().plainName();
         var task = entry.isProbe() ? TaskName.of("probe") : entry.task();
         return new Reason.Failure(name, failed.node().name(), task, result, exitReason).asLeaf();

@@ -27,7 +27,7 @@ public record AvoidedTarget(
     public Optional<String> error() {
         return lastFailure
                 .filter(it -> it.report().isPresent())
-                .flatMap(it -> it.attribute("exit-reason"))
+                .flatMap(HistoryEntry::exitReason)
                 .or(() -> lastingError);
     }
 }

@@ -66,8 +66,7 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
         // "considered stopped".
         String message =
                 Stream.of(changeResult, result)
-                        .flatMap(it -> it.attribute("exit-reason").stream())
-                        .filter(it -> !it.isBlank())
+                        .flatMap(it -> it.exitReason().stream())
                         .findFirst()
                         .orElse(isAnswered ? ExitCode.text(result.exitCode()) : "no answer");
         boolean runs = isAnswered && result.exitCode() == ExitCode.OK;

@@ -70,9 +70,7 @@ public record PrimitiveState(
             return new Failure(
                     entry.task(),
                     failed.node().name(),
-                    entry.attribute("exit-reason")
-                            .filter(it -> !it.isBlank())
-                            .orElseGet(() -> ExitCode.text(entry.exitCode())));
+                    entry.exitReason().orElseGet(() -> ExitCode.text(entry.exitCode())));
         }
     }
 

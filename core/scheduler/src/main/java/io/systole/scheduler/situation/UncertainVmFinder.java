@@ -132,8 +132,7 @@ public final class UncertainVmFinder {
     }
 
     private static String failureMessage(HistoryEntry entry) {
-        return entry.attribute("exit-reason")
-                .filter(it -> !it.isBlank())
+        return entry.exitReason()
                 .orElseGet(() -> ExitCode.text(entry.exitCode()).toLowerCase(Locale.ROOT));
     }
 

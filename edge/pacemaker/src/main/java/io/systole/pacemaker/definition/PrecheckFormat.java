@@ -4,6 +4,7 @@ import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck.Reason;
 import io.systole.control.report.VmFinding;
+import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,7 +53,8 @@ public final class PrecheckFormat {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    public static Optional<PrecheckResult> result(String resource, String finding) {
+    public static Optional<PrecheckResult> result(String vm, String finding) {
+        String resource = ForeignText.name(vm);
         String[] words = (finding + "  ").split(" ", 3);
         return switch (words[0]) {
             case "defines" ->
@@ -64,7 +66,9 @@ public final class PrecheckFormat {
             case "unreachable" ->
                     Optional.of(
                             new PrecheckResult.Unreachable(
-                                    resource, new NodeName(words[1]), words[2].strip()));
+                                    resource,
+                                    new NodeName(ForeignText.name(words[1])),
+                                    words[2].strip()));
             case "found" ->
                     Stream.of(VmFinding.Kind.values())
                             .filter(it -> word(it).equals(words[1]))
@@ -92,7 +96,7 @@ public final class PrecheckFormat {
                         .orElse(Reason.FILES),
                 Optional.of(targetAndDetail[0])
                         .filter(it -> !it.isEmpty() && !it.equals(NO_TARGET))
-                        .map(NodeName::new),
+                        .map(it -> new NodeName(ForeignText.name(it))),
                 targetAndDetail.length > 1 ? targetAndDetail[1].strip() : "");
     }
 }

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.report.TaskStatus;
+import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
@@ -105,9 +106,9 @@ public final class FailingTasks {
                     failures.add(
                             new TaskFailure(
                                     Optional.of(host),
-                                    entry.group(1),
-                                    entry.group(2),
-                                    entry.group(3)));
+                                    ForeignText.name(entry.group(1)),
+                                    ForeignText.plain(entry.group(2)),
+                                    ForeignText.plain(entry.group(3))));
             }
         }
         return List.copyOf(failures);

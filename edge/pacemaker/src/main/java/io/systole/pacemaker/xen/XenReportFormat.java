@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.xen.XenDomain;
 import io.systole.control.xen.XenDomainReport;
+import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -71,7 +72,10 @@ final class XenReportFormat {
                             !words.get(5).equals("false"));
             return Optional.of(
                     new XenDomainReport(
-                            host, words.get(1), domain, words.subList(FIXED_FIELDS, words.size())));
+                            host,
+                            ForeignText.name(words.get(1)),
+                            domain,
+                            words.subList(FIXED_FIELDS, words.size())));
         } catch (IllegalArgumentException unknown) {
             return Optional.empty();
         }
