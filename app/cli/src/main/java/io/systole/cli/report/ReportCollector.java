@@ -27,12 +27,10 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Collects the parts of a bug report for `systole report`, and masks their secrets. An unavailable part is listed as missing,
@@ -42,6 +40,10 @@ final class ReportCollector {
     private static final String PACEMAKER_LOG = "var/log/pacemaker/pacemaker.log";
     private static final String PACEMAKER_CIB = "var/lib/pacemaker/cib/cib.xml";
     private static final int LOG_LINES = 5000;
+
+    /// At least so many inputs are searched for secrets, however few are included.
+    private static final int SEARCHED_INPUTS = 20;
+
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final List<String> VERSIONS =
             List.of(
@@ -51,15 +53,15 @@ final class ReportCollector {
                     "uname -srm",
                     "grep ^PRETTY_NAME /etc/os-release");
 
+    private record TimedCib(Element document, Instant now) {}
+
     private final ReportArchive archive;
     private final Programs programs;
     private final Path root;
     private final List<String> missing = new ArrayList<>();
 
-    /// The logs and reports, by file name. They are written last, so that the secrets found in all CIBs can be masked in them.
+    /// The logs and reports, by file name. They are written only if a CIB has shown which secrets to mask in them.
     private final Map<String, String> texts = new LinkedHashMap<>();
-
-    private final Set<String> maskedConfigurations = new HashSet<>();
 
     ReportCollector(ReportArchive archive, Programs programs, Path root) {
         this.archive = archive;
@@ -77,16 +79,34 @@ final class ReportCollector {
                     .append('\n');
         archive.add("versions.txt", versions.toString());
         readLogs();
-        addCluster(access);
-        for (Path input : latestInputs(inputs))
-            addFile(
-                    input,
-                    "pengine/"
-                            + String.valueOf(input.getFileName()).replaceFirst("\\..*", "")
-                            + ".xml");
-        if (maskedConfigurations.isEmpty())
-            missing.add("the logs, because without a CIB their secrets can't be masked");
-        else for (var text : texts.entrySet()) archive.add(text.getKey(), text.getValue());
+        Optional<TimedCib> present = readCluster(access);
+        List<Path> latest = latestInputs(Math.max(inputs, SEARCHED_INPUTS));
+        // One CIB may lack the history which shows that a parameter is private, or a former
+        // password.
+        var secrets =
+                Secrets.ofAll(
+                        Stream.concat(
+                                        present.stream(),
+                                        Stream.concat(latest.stream(), formerCibs().stream())
+                                                .flatMap(it -> read(it).stream()))
+                                .map(TimedCib::document));
+        if (present.isPresent()) add("cib.xml", present.get(), secrets);
+        boolean hasCib = present.isPresent();
+        for (Path input : latest.subList(Math.max(0, latest.size() - inputs), latest.size())) {
+            Optional<TimedCib> cib = readOrNote(input);
+            hasCib |= cib.isPresent();
+            if (cib.isPresent())
+                add(
+                        "pengine/"
+                                + String.valueOf(input.getFileName()).replaceFirst("\\..*", "")
+                                + ".xml",
+                        cib.get(),
+                        secrets);
+        }
+        if (!hasCib) missing.add("the logs, because without a CIB their secrets can't be masked");
+        else
+            for (var text : texts.entrySet())
+                archive.add(text.getKey(), secrets.maskedIn(text.getValue()));
         if (!missing.isEmpty()) archive.add("missing.txt", String.join("\n", missing) + "\n");
         return missing;
     }
@@ -120,15 +140,28 @@ final class ReportCollector {
         }
     }
 
-    /// Adds the live CIB and the hosts' reports or, if no cluster answers, the CIB that Pacemaker has stored on disk.
-    private void addCluster(ClusterAccess access) throws IOException {
+    /// Reads the live CIB and the hosts' reports or, if no cluster answers, the CIB that Pacemaker has stored on disk.
+    private Optional<TimedCib> readCluster(ClusterAccess access) {
         try {
             OperatedCluster cluster = access.connect();
             texts.put("reports.json", Json.write(cluster.cluster().reports()));
-            add("cib.xml", cluster.document(), cluster.now());
+            return Optional.of(new TimedCib(cluster.document(), cluster.now()));
         } catch (Failure failure) {
             missing.add("the live CIB and the hosts' reports: " + failure.getMessage());
-            addFile(root.resolve(PACEMAKER_CIB), "cib.xml");
+            return readOrNote(root.resolve(PACEMAKER_CIB));
+        }
+    }
+
+    /// Returns Pacemaker's backups of former configurations, whose secrets the logs may quote.
+    private List<Path> formerCibs() {
+        Path directory = root.resolve(PACEMAKER_CIB).resolveSibling("");
+        try (var files = Files.list(directory)) {
+            return files.filter(it -> it.toString().endsWith(".raw")).toList();
+        } catch (IOException failure) {
+            missing.add(
+                    "the former configurations, whose secrets the logs may quote: "
+                            + ReportCommand.cause(failure));
+            return List.of();
         }
     }
 
@@ -148,26 +181,31 @@ final class ReportCollector {
         }
     }
 
-    /// Adds a CIB file. An unparsable file is left out, because its secrets can't be masked. The parser's message is left out
-    /// too, because it might quote a secret.
-    private void addFile(Path file, String name) throws IOException {
+    private static Optional<TimedCib> read(Path file) {
         try {
             var cib = CibFiles.read(file.toString(), new PrintWriter(Writer.nullWriter())).cib();
-            add(name, cib.root(), cib.executionDate().orElseGet(Instant::now));
+            return Optional.of(
+                    new TimedCib(cib.root(), cib.executionDate().orElseGet(Instant::now)));
         } catch (Failure unreadable) {
-            missing.add(file + ": it can't be read as a CIB");
+            return Optional.empty();
         }
     }
 
-    private void add(String name, Element document, Instant now) throws IOException {
-        if (maskedConfigurations.add(
-                document.attribute("admin_epoch", "") + "." + document.attribute("epoch", ""))) {
-            var secrets = Secrets.of(document);
-            texts.replaceAll((_, text) -> secrets.maskedIn(text));
-        }
+    /// An unparsable file is left out, because its secrets can't be masked. The parser's message is left out too, because it
+    /// might quote a secret.
+    private Optional<TimedCib> readOrNote(Path file) {
+        Optional<TimedCib> cib = read(file);
+        if (cib.isEmpty()) missing.add(file + ": it can't be read as a CIB");
+        return cib;
+    }
+
+    private void add(String name, TimedCib cib, Secrets secrets) throws IOException {
         try {
             archive.add(
-                    name, CibWriter.write(CibMasking.of(TreeEdit.withoutComments(document), now)));
+                    name,
+                    CibWriter.write(
+                            CibMasking.of(
+                                    TreeEdit.withoutComments(cib.document()), cib.now(), secrets)));
         } catch (RuntimeException bug) {
             // This may be the very bug that the user wants to report.
             missing.add(

@@ -17,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,5 +125,52 @@ class ReportCommandTest {
         assertEquals(Failure.IO, report(root.resolve("bug.tar.gz").toString()));
         assertEquals("mine", Files.readString(root.resolve("bug.tar.gz")));
         assertTrue(said.toString().contains("it exists already"), said::toString);
+    }
+
+    private String reported(String... arguments) throws IOException {
+        Path archive = root.resolve("bug.tar.gz");
+        var all = new ArrayList<>(List.of(arguments));
+        all.add(archive.toString());
+        assertEquals(0, report(all.toArray(String[]::new)), said::toString);
+        return unpacked(archive);
+    }
+
+    private static String withOperation(String cib, String attributes) {
+        return cib.replace(
+                "<status/>",
+                "<status><node_state id='1' uname='n1'><lrm id='1'><lrm_resources><lrm_resource id='fence'><lrm_rsc_op id='op' %s/></lrm_resource></lrm_resources></lrm></node_state></status>"
+                        .formatted(attributes));
+    }
+
+    @Test
+    void whatAnAgentCallsPrivateIsMaskedAlsoInCibsWithoutItsHistory() throws IOException {
+        String cib = cib(1, "sesame").replace("name=\"password\"", "name=\"pin\"");
+        write("var/lib/pacemaker/cib/cib.xml", cib, 9);
+        write("var/lib/pacemaker/pengine/pe-input-1.bz2", cib, 1);
+        write(
+                "var/lib/pacemaker/pengine/pe-input-2.bz2",
+                withOperation(cib, "op-secure-params=' pin '"),
+                2);
+        String all = reported();
+        assertTrue(all.contains("pe-input-1.xml"), all);
+        assertFalse(all.contains("sesame"), all);
+    }
+
+    @Test
+    void anExitReasonIsMaskedAlsoIfTheConfigurationHasNoSecret() throws IOException {
+        write(
+                "var/lib/pacemaker/cib/cib.xml",
+                withOperation(cib(1, ""), "exit-reason='password=sesame is wrong'"),
+                9);
+        String all = reported();
+        assertTrue(all.contains("password=****** is wrong"), all);
+    }
+
+    @Test
+    void aSecretOfAFormerConfigurationIsMaskedInTheLogs() throws IOException {
+        write("var/lib/pacemaker/cib/cib.xml", cib(3, "present-secret"), 9);
+        write("var/lib/pacemaker/cib/cib-7.raw", cib(2, "former-secret"), 2);
+        String all = reported("--inputs", "0");
+        assertTrue(all.contains("login with ******"), all);
     }
 }

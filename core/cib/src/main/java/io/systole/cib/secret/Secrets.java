@@ -1,12 +1,16 @@
 package io.systole.cib.secret;
 
 import io.systole.cib.document.Element;
-import java.util.ArrayList;
+import io.systole.model.ForeignText;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Determines which values in a CIB are secret, such as passwords, and masks them.
 public final class Secrets {
@@ -38,19 +42,41 @@ public final class Secrets {
     /// The names of the parameters that agents declare as private.
     private final Set<String> declared = new HashSet<>();
 
-    private final List<Element> documents;
+    private record Setting(String name, String value) {}
 
-    private Secrets(List<Element> documents) {
-        this.documents = documents;
-        for (Element document : documents)
-            document.children("status").forEach(status -> status.visit(this::noteDeclared));
-        // Pacemaker lists `user` as private for each agent that declares nothing.
-        declared.remove("user");
+    private final Supplier<Stream<Setting>> settings;
+
+    private Secrets(Supplier<Stream<Setting>> settings) {
+        this.settings = settings;
     }
 
     /// @param documents CIBs of one cluster. Their operation histories show which parameters the agents call private
     public static Secrets of(Element... documents) {
-        return new Secrets(List.of(documents));
+        var secrets = new Secrets(() -> Stream.of(documents).flatMap(Secrets::settings));
+        for (Element document : documents) secrets.noteHistories(document);
+        return secrets;
+    }
+
+    /// Like [#of], for more CIBs than the memory holds at once.
+    public static Secrets ofAll(Stream<Element> documents) {
+        var all = new LinkedHashSet<Setting>();
+        var secrets = new Secrets(all::stream);
+        documents.forEach(document -> {
+            secrets.noteHistories(document);
+            settings(document).forEach(all::add);
+        });
+        return secrets;
+    }
+
+    private static Stream<Setting> settings(Element document) {
+        return ConfiguredValues.of(document).entrySet().stream()
+                .map(it -> new Setting(it.getKey().name(), it.getValue()));
+    }
+
+    private void noteHistories(Element document) {
+        document.children("status").forEach(status -> status.visit(this::noteDeclared));
+        // Pacemaker lists `user` as private for each agent that declares nothing.
+        declared.remove("user");
     }
 
     private void noteDeclared(Element entry) {
@@ -80,18 +106,24 @@ public final class Secrets {
 
     /// Masks the secrets that the output of an agent or a tool quotes.
     public String maskedIn(String text) {
-        var values = new ArrayList<String>();
-        for (Element document : documents)
-            ConfiguredValues.of(document)
-                    .forEach((place, value) -> {
-                        if (value.length() >= SHORTEST_IN_TEXT
-                                && text.contains(value)
-                                && isSecret(place.name())) values.add(value);
-                    });
-        // Longest first, because one secret may be a part of another.
-        values.sort(Comparator.comparingInt(String::length).reversed());
+        var secretNames = new HashMap<String, Boolean>();
+        List<String> values =
+                settings.get()
+                        .filter(it -> it.value().length() >= SHORTEST_IN_TEXT)
+                        .filter(it -> secretNames.computeIfAbsent(it.name(), this::isSecret))
+                        .flatMap(it -> spellings(it.value()))
+                        // Longest first, because one secret may be a part of another.
+                        .sorted(Comparator.comparingInt(String::length).reversed())
+                        .toList();
         String masked = text;
         for (String value : values) masked = masked.replace(value, MASK);
         return withMaskedParts(masked, MASK);
+    }
+
+    /// Returns a value as it is, as part of a sentence, and within a JSON string.
+    private static Stream<String> spellings(String value) {
+        return Stream.of(value, ForeignText.plain(value))
+                .flatMap(it -> Stream.of(it, it.replace("\\", "\\\\").replace("\"", "\\\"")))
+                .distinct();
     }
 }

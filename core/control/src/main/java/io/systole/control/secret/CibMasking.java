@@ -36,14 +36,19 @@ public final class CibMasking {
     /// Returns the masked CIB. The digests in the operation histories are adjusted: a digest that matched the true parameters
     /// matches the masked parameters. So the scheduler decides the same for both CIBs.
     public static Element of(Element document, Instant now) {
-        var secrets = Secrets.of(document);
+        return of(document, now, Secrets.of(document));
+    }
+
+    /// Like [#of(Element, Instant)], with the secrets of other CIBs of the cluster, too.
+    public static Element of(Element document, Instant now, Secrets secrets) {
         Element masked =
                 ConfiguredValues.changed(
                         document, (place, value) -> secrets.masked(place.name(), value));
-        if (masked == document) return document;
-        var digests =
-                ReplacedDigests.between(
-                        CibReader.fromTree(document), CibReader.fromTree(masked), now);
+        Map<String, String> digests =
+                masked == document
+                        ? Map.of()
+                        : ReplacedDigests.between(
+                                CibReader.fromTree(document), CibReader.fromTree(masked), now);
         return TreeEdit.existingChild(
                 masked, child -> child.is("status"), status -> status(status, digests, secrets));
     }
@@ -63,7 +68,7 @@ public final class CibMasking {
                 result =
                         result.with(
                                 name,
-                                DIGEST.matcher(value)
+                                DIGEST.matcher(Secrets.withMaskedParts(value, Secrets.MASK))
                                         .replaceAll(old ->
                                                 digests.getOrDefault(old.group(), old.group())));
         }
