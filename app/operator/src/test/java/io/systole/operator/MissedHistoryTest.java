@@ -41,7 +41,11 @@ class MissedHistoryTest {
                 new PacemakerTools((_, command) ->
                         new Result(
                                 0,
-                                command.getFirst().equals("crm_node") ? "xen1" : "<nothing/>",
+                                switch (command.getFirst()) {
+                                    case "crm_node" -> "xen1";
+                                    case "attrd_updater" -> "";
+                                    default -> "<nothing/>";
+                                },
                                 ""));
         var log = new LinkedBlockingQueue<String>();
         var missed =
