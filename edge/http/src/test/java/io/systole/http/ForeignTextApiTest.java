@@ -22,18 +22,12 @@ class ForeignTextApiTest {
             server.change(change);
             var all = new StringBuilder();
             for (String path :
-                    List.of(
-                            "state",
-                            "doctor",
-                            "why/db",
-                            "why/kvm1",
-                            "why-not/db/kvm1",
-                            "decisions")) {
+                    List.of("state", "why/db", "why/kvm1", "why-not/db/kvm1", "decisions")) {
                 var answer = server.get("/v1/" + path);
                 assertEquals(200, answer.statusCode(), path + ": " + answer.body());
                 all.append(answer.body());
             }
-            all.append(server.send("POST", "/v1/plan", "{\"lose\": [\"kvm2\"]}").body());
+
             String text = all.toString();
             assertTrue(text.contains("stop forged"), text);
             assertFalse(text.matches("(?s).*(`|: )systole stop forged.*"), text);

@@ -5,6 +5,7 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.model.Commands;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
+import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
@@ -79,7 +80,7 @@ public final class UncertainVmFinder {
                                 vm.agent().type().equals("Xen")
                                         ? "xl destroy {0}"
                                         : "virsh destroy {0}")
-                        .with(reports.getFirst().fact().domain())
+                        .with(ForeignText.plain(reports.getFirst().fact().domain()))
                         .pacemaker();
         return Optional.of(
                 new StrayGuest(
