@@ -43,7 +43,8 @@ record HostTasks(
     void start(Balancer balancer) {
         superviseMigrations();
         monitorXenDomains();
-        runPrechecks(reportFacts(), followGuests(), repairCopies());
+        FactReporter facts = reportFacts();
+        runPrechecks(facts, followGuests(facts), repairCopies());
         measureAndBalance(balancer);
         publishFailures();
     }
@@ -116,7 +117,7 @@ record HostTasks(
         return reporter;
     }
 
-    private GuestFollower followGuests() {
+    private GuestFollower followGuests(FactReporter facts) {
         var reports = new ReportedPrechecks(tools, clock);
         var follower =
                 new GuestFollower(
@@ -134,8 +135,13 @@ record HostTasks(
                 Pause.of(GuestFollower.PAUSE),
                 "The definitions do not follow this host's guests",
                 "The guests are watched again.",
-                follower::update);
+                () -> inspectGuests(follower, facts));
         return follower;
+    }
+
+    private static void inspectGuests(GuestFollower follower, FactReporter facts) {
+        follower.update();
+        facts.inspected(follower.findings(), follower.inspectedAt());
     }
 
     private CopyRepairer repairCopies() {
@@ -161,7 +167,7 @@ record HostTasks(
                 new PrecheckRunner.FurtherFindings() {
                     @Override
                     public void refresh() {
-                        follower.update();
+                        inspectGuests(follower, facts);
                     }
 
                     @Override

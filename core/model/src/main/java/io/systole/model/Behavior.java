@@ -14,6 +14,8 @@ public enum Behavior {
     /// A VM that a hypervisor reports as running is not started elsewhere. No VM migrates to a host with a stray guest of that
     /// VM.
     RESPECT_STRAY_GUESTS,
+    /// A VM migrates only after its backup or block job has ended.
+    AWAIT_DISK_JOBS,
     /// The timeout of a migration grows with the VM's memory and after each failure.
     GROW_MIGRATION_TIMEOUT,
     /// A busy guest is throttled, and its final pause may grow (`migration-throttle`, `migration-max-pause`).

@@ -12,6 +12,7 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.recovery.AwaitedJobs;
 import io.systole.scheduler.recovery.PostponedMigrations;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Plans repeatedly under the policy `continuity` to avoid outages, and picks the candidate plan with the lowest [PlanCost]. On a
 /// tie the first one wins.
@@ -36,7 +38,7 @@ import java.util.function.Supplier;
 /// 4. Resources are placed as Pacemaker would place them ([PacemakerPlacement]).
 /// 5. Resources that can't start get no room.
 ///
-/// Finally [TargetRotation] and [PostponedMigrations] may change the best plan, provided that its cost does not rise.
+/// Finally [TargetRotation], [PostponedMigrations] and [AwaitedJobs] may change the best plan, provided that its cost does not rise.
 final class ReplanningLoop {
     static final int MAX_ROUNDS = 12;
     private static final int MAX_SINGLE_MOVES = 16;
@@ -68,9 +70,30 @@ final class ReplanningLoop {
         Holds standing = holdPlanner.standingHolds();
         Result best = cheapest(standing);
         if (policy.has(Behavior.TRY_TARGETS_IN_TURN)) best = withTargetsInTurn(best);
-        return policy.has(Behavior.RECOVER_BEFORE_MIGRATING)
-                ? withRecoveriesFirst(best, standing)
-                : best;
+        if (policy.has(Behavior.RECOVER_BEFORE_MIGRATING))
+            best = withRecoveriesFirst(best, standing);
+        return withJobsAwaited(best);
+    }
+
+    /// Holds the VMs that can't migrate because of a backup or a block job: all at once, or else one by one. A hold must not
+    /// stop anything, or delay urgent work other than a shutdown. The recursion ends because each call holds another VM.
+    private Result withJobsAwaited(Result best) {
+        CandidatePlan plan = best.plan();
+        List<Hold> all =
+                AwaitedJobs.holds(plan.feasible()).stream()
+                        .filter(it -> !plan.holds().inPlace().contains(it))
+                        .toList();
+        if (all.isEmpty()) return best;
+        for (List<Hold> holds :
+                Stream.concat(Stream.of(all), all.stream().map(List::of)).distinct().toList()) {
+            Holds others = plan.holds().without(holds.stream().map(Hold::resource).toList());
+            Result waiting = rounds(planning.apply(others.with(holds, List.of())));
+            if (waiting.plan().holds().inPlace().containsAll(holds)
+                    && waiting.plan().cost().isNoHigherThan(plan.cost(), true)
+                    && waiting.plan().urgent().includesBesideShutdowns(plan.urgent()))
+                return withJobsAwaited(waiting);
+        }
+        return best;
     }
 
     private Result cheapest(Holds initial) {

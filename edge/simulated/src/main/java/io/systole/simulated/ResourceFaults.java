@@ -105,6 +105,17 @@ public final class ResourceFaults {
         cluster.facts().wake();
     }
 
+    /// Begins a backup of the running VM, during which each migration fails.
+    public void beginBackup(String resource) {
+        agents.beginBackup(resource);
+        cluster.facts().wake();
+    }
+
+    public void endBackup(String resource) {
+        agents.endBackup(resource);
+        cluster.facts().wake();
+    }
+
     /// Lets the next monitor report a failure although the resource runs.
     public void misreport(String resource) {
         running.host(resource)

@@ -1,10 +1,12 @@
 package io.systole.simulated;
 
+import io.systole.cib.status.DiskJob;
 import io.systole.control.definition.Definition;
 import io.systole.control.facts.DefinitionPrecheck;
 import io.systole.control.facts.HostFiles;
 import io.systole.control.migration.Hypervisor;
 import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.VmFinding;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
@@ -59,6 +61,9 @@ final class SimulatedAgents {
     /// The hypervisor's error message from the last migration, by resource.
     private final Map<String, String> errors = new HashMap<>();
 
+    /// The VMs whose backup is running.
+    private final Set<String> backups = new HashSet<>();
+
     private record Copy(String resource, NodeName host) {}
 
     private final OrphanedMigrations orphans;
@@ -87,6 +92,7 @@ final class SimulatedAgents {
                         switch (call.action()) {
                             case Task.MIGRATE_TO ->
                                     missingDisk(call).isPresent()
+                                                    || backups.contains(call.resource())
                                                     || !running.isThere(call.resource(), host)
                                             ? 300
                                             : migrationMillis(call.resource());
@@ -133,10 +139,29 @@ final class SimulatedAgents {
         missingDisks.remove(new Copy(resource, host));
     }
 
+    void beginBackup(String resource) {
+        backups.add(resource);
+    }
+
+    void endBackup(String resource) {
+        backups.remove(resource);
+    }
+
+    Optional<DiskJob> backup(String resource, NodeName host) {
+        return backups.contains(resource) && running.runs(resource, host)
+                ? Optional.of(new DiskJob(resource, Optional.empty()))
+                : Optional.empty();
+    }
+
     /// Returns the results that the host's migration prechecks would have.
     List<PrecheckResult> precheck(String resource, NodeName host) {
         var place = new Copy(resource, host);
-        if (!missing.contains(place) && !missingDisks.contains(place)) return List.of();
+        if (!missing.contains(place) && !missingDisks.contains(place))
+            return backup(resource, host).stream()
+                    .<PrecheckResult>map(it ->
+                            new PrecheckResult.Found(
+                                    resource, VmFinding.Kind.DISK_JOB, it.format()))
+                    .toList();
         var vm = new Hypervisor.Guest(resource, Map.of("config", "/etc/vms/" + resource));
         if (missing.contains(place)) return List.of(DefinitionPrecheck.missing(vm));
         var check = new DefinitionPrecheck(Definition.Kind.LIBVIRT, definition(resource));
@@ -213,6 +238,7 @@ final class SimulatedAgents {
                 yield ExitCode.OK;
             }
             case Task.STOP -> {
+                if (running.runs(resource, host)) backups.remove(resource);
                 running.stop(resource, host, now);
                 orphans.notice();
                 yield ExitCode.OK;
@@ -307,6 +333,7 @@ final class SimulatedAgents {
         if (running.runs(resource, host)
                 && isUp.test(target)
                 && missingDisk(call).isEmpty()
+                && !backups.contains(resource)
                 && running.isThere(resource, target)) {
             running.migrate(resource, host, target);
             services.migrated(resource);

@@ -3,6 +3,7 @@ package io.systole.simulated;
 import io.systole.cib.status.HostFact;
 import io.systole.control.edit.CibValues;
 import io.systole.control.facts.GuestName;
+import io.systole.control.facts.JobFinder;
 import io.systole.control.facts.PublishedFacts;
 import io.systole.control.facts.StrayFinder;
 import io.systole.control.migration.PrecheckResult;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +31,7 @@ public final class SimulatedFacts {
     private final SimulatedTime time;
     private final SimulatedAgents agents;
     private final Map<NodeName, StrayFinder> finders = new HashMap<>();
+    private final Map<NodeName, JobFinder> jobFinders = new HashMap<>();
     private final Set<NodeName> frozen = new HashSet<>();
     private Optional<Duration> delay = Optional.empty();
     private Policy policy = Policy.CONTINUITY;
@@ -83,11 +86,15 @@ public final class SimulatedFacts {
         for (SimulatedHost host : cluster.hosts()) {
             NodeName name = host.name();
             if (!host.isUp()) frozen.remove(name);
-            if (!host.isUp() || frozen.contains(name)) finders.remove(name);
-            else if (CibValues.isOnline(now.document(), name) && !cluster.isRemote(name))
+            if (!host.isUp() || frozen.contains(name)) {
+                finders.remove(name);
+                jobFinders.remove(name);
+            } else if (CibValues.isOnline(now.document(), name) && !cluster.isRemote(name))
                 scan(now, name);
         }
-        if (!isRenewalDue && finders.values().stream().anyMatch(it -> !it.reports().isEmpty())) {
+        if (!isRenewalDue
+                && (finders.values().stream().anyMatch(it -> !it.reports().isEmpty())
+                        || jobFinders.values().stream().anyMatch(it -> !it.facts().isEmpty()))) {
             isRenewalDue = true;
             time.after(
                     RENEWAL_INTERVAL,
@@ -102,8 +109,11 @@ public final class SimulatedFacts {
         var defects = new ArrayList<HostFact>();
         var names = new LinkedHashMap<String, GuestName>();
         var domains = new HashMap<String, StrayFinder.State>();
+        var findings = new ArrayList<PrecheckResult>();
         for (String vm : cluster.resources().vms()) {
-            for (PrecheckResult result : agents.precheck(vm, host))
+            List<PrecheckResult> results = agents.precheck(vm, host);
+            findings.addAll(results);
+            for (PrecheckResult result : results)
                 if (result instanceof PrecheckResult.Lacks(_, var kind, var subject))
                     new MigrationProblem(vm, host, kind, subject).asFact().ifPresent(defects::add);
             if (!cluster.running().isThere(vm, host)) continue;
@@ -121,6 +131,9 @@ public final class SimulatedFacts {
             scanAgain();
 
         var facts = new ArrayList<HostFact>(finder.reports());
+        JobFinder jobs = jobFinders.computeIfAbsent(host, _ -> new JobFinder());
+        jobs.update(findings, now.now());
+        if (!jobs.facts().isEmpty() && isContinuity(now)) facts.addAll(jobs.facts());
         if (!defects.isEmpty() && isContinuity(now)) facts.addAll(defects);
         String value = HostFact.format(facts);
         if (!value.equals(PublishedFacts.of(cluster.document(), host)))

@@ -13,6 +13,7 @@ import io.systole.cib.xml.ReadResult;
 import io.systole.control.ClusterReply;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
+import io.systole.control.plan.RunPlan;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
@@ -72,6 +73,113 @@ class HostFactsTest {
     private final List<String> calls = new ArrayList<>();
 
     private SimulatedCluster cluster = cluster(DOCUMENT, Policy.CONTINUITY);
+
+    // ---- Backups.
+
+    @Test
+    void aDrainWaitsForABackupOfHoursAndThenEnds() {
+        beginBackup();
+        Request drain = Request.drain(N1);
+        ChangePlan plan = ChangePlan.of(reported(), drain);
+        assertEquals(ChangePlan.Verdict.LIVE, plan.verdict());
+        assertSays(plan.notes(drain), "db can't migrate from n1 until its backup has ended");
+        make(drain, false);
+        cluster.runTo(cluster.now().plusSeconds(2 * 3600));
+        assertEquals(List.of(), calls);
+        assertSays(
+                assertInstanceOf(Progress.UnderWay.class, drain.progress(view())),
+                "n1 is not empty yet: db stays: it migrates when its backup has ended (if that is stuck, run on n1: virsh domjobabort db)");
+        cluster.resourceFaults().endBackup("db");
+        pass(120);
+        assertRunsOn(N2);
+        assertInstanceOf(HostState.Empty.class, view().host(N1));
+    }
+
+    @Test
+    void aMaintenanceRunIsPlannedAsIfTheBackupHadEnded() {
+        beginBackup();
+        RunPlan run = RunPlan.of(reported(), List.of(N2, N1), false);
+        assertEquals(Optional.empty(), run.obstacle());
+        assertEquals(ChangePlan.Verdict.LIVE, run.verdict());
+        assertSays(run.turns().getLast().drain().awaitedJobs().toList(), "its backup has ended");
+    }
+
+    @Test
+    void migrateIsRefusedDuringABackup() {
+        beginBackup();
+        assertEquals(
+                Optional.of(
+                        "db can't migrate from n1 until its backup has ended. Repeat the command then."),
+                ChangePlan.of(reported(), MIGRATE).refusal(MIGRATE, false));
+    }
+
+    @Test
+    void aBackupMakesNoOtherCommandWait() {
+        beginBackup();
+        assertTrue(view().isSettled());
+        assertFalse(view().awaitsRetry());
+        assertEquals(List.of(), view().stays());
+    }
+
+    @Test
+    void aBackupThatBeginsJustBeforeTheMigrationUsesUpNoAttempt() {
+        change(it -> ResourceSettings.with(it, "db", "migration-attempts", "1"));
+        cluster.superviseMigrations();
+        cluster.facts().start(Duration.ofSeconds(3));
+        pass(10);
+        standby(N1);
+        cluster.resourceFaults().beginBackup("db");
+        pass(15);
+        assertEquals("migrate_to db n1", calls.getFirst());
+        assertEquals(List.of(), view().parts("db").getFirst().failedMigrations());
+        pass(600);
+        assertInstanceOf(Progress.UnderWay.class, Request.drain(N1).progress(view()));
+        cluster.resourceFaults().endBackup("db");
+        pass(120);
+        assertRunsOn(N2);
+    }
+
+    @Test
+    void theBackupThatAHungDaemonHasReportedExpires() {
+        beginBackup();
+        cluster.facts().freeze(N1);
+        cluster.resourceFaults().endBackup("db");
+        standby(N1);
+        pass(500);
+        assertRunsOn(N1);
+        pass(200);
+        assertRunsOn(N2);
+    }
+
+    @Test
+    void aShutdownWaitsForABackupUntilItsDeadline() {
+        beginBackup();
+        cluster.membership().shutDown(N1);
+        pass(590);
+        assertEquals(List.of(), calls);
+        pass(120);
+        assertEquals(List.of(N2), cluster.running().hosts("db"), calls::toString);
+        assertEquals(1, calls.stream().filter("migrate_to db n1"::equals).count());
+    }
+
+    @Test
+    void underPacemakerABackupRefusesADrain() {
+        beginBackup();
+        Snapshot now = reported();
+        Request drain = Request.drain(N1);
+        var stock = new Snapshot(now.document(), now.now(), _ -> Policy.PACEMAKER, now.reports());
+        assertSays(ChangePlan.of(stock, drain).precheckRefusal(), "until its backup has ended");
+    }
+
+    private Snapshot reported() {
+        return now().with(cluster.reports());
+    }
+
+    private void beginBackup() {
+        cluster.superviseMigrations();
+        cluster.resourceFaults().beginBackup("db");
+        pass(5);
+    }
 
     // ---- Unfit hosts.
 

@@ -27,6 +27,7 @@ class BehaviorTest {
             case MATCH_MIGRATION_HALVES -> "a-half-done-migration-of-a-clone-instance-is-finished";
             case AVOID_UNFIT_HOSTS -> "no-vm-migrates-to-a-host-without-its-definition";
             case RESPECT_STRAY_GUESTS -> "a-vm-that-a-hypervisor-reports-is-not-started-again";
+            case AWAIT_DISK_JOBS -> "a-drain-waits-for-a-backup";
             case GROW_MIGRATION_TIMEOUT -> "a-large-vm-gets-more-time-to-migrate";
             case CONVERGE_BUSY_GUESTS -> "a-migration-may-throttle-a-busy-guest";
             case CHECK_AFTER_MIGRATION -> "a-vm-is-checked-after-its-migration";

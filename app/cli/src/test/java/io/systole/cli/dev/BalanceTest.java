@@ -138,6 +138,13 @@ class BalanceTest {
     }
 
     @Test
+    void aVmIsLeftAloneDuringItsBackup() {
+        for (String vm : List.of("a", "b", "c")) dev.cluster().resourceFaults().beginBackup(vm);
+        assertSays("balance", "Each of a, b and c has a backup or block job running.");
+        assertEquals("h1 h1 h1", places());
+    }
+
+    @Test
     void aVmThatWouldReturnStays() {
         dev = started("", "<rsc_location id='home' rsc='a' node='h1' score='200'/>");
         type("balance");

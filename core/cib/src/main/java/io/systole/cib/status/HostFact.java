@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// A fact about a VM on one host that the VM's agent doesn't report, such as a missing disk or a stray guest. The scheduler
 /// reads it from the CIB. `systoled` keeps the facts of its host in one transient attribute, which a healthy host doesn't have:
-/// `VM running|hidden TIME DOMAIN|VM definition-missing FILE`.
+/// `VM running|hidden TIME DOMAIN|VM definition-missing FILE|VM busy TIME DOMAIN [DISK]`.
 public sealed interface HostFact {
     /// The name of the transient attribute. Pacemaker's tools don't show names that begin with `#`.
     String ATTRIBUTE = "#systole-facts";
@@ -87,6 +87,23 @@ public sealed interface HostFact {
         }
     }
 
+    /// The VM can't migrate away from the host for now, because a backup or a block job is running.
+    ///
+    /// @param seen when the job was seen, by the host's clock
+    record Busy(String resource, Instant seen, DiskJob job) implements HostFact {
+        /// How long the fact is valid. A `systoled` that hangs must not hold up a drain forever. It is long because a backup may
+        /// take hours, and each renewal aborts the running transition.
+        public static final Duration LIFETIME = Duration.ofMinutes(10);
+
+        public Instant expiry() {
+            return seen.plus(LIFETIME);
+        }
+
+        public boolean isValid(Instant now) {
+            return now.isBefore(expiry()) && now.isAfter(seen.minus(LIFETIME));
+        }
+    }
+
     /// Parses the attribute. Skips unknown entries, because a later version may have written them.
     static List<HostFact> parse(String value) {
         var facts = new ArrayList<HostFact>();
@@ -98,7 +115,7 @@ public sealed interface HostFact {
     }
 
     private static Optional<? extends HostFact> parse(String resource, String kind, String rest) {
-        if (!kind.equals("running") && !kind.equals("hidden"))
+        if (!List.of("running", "hidden", "busy").contains(kind))
             return Stream.of(Defect.values())
                     .filter(it -> it.word().equals(kind))
                     .findFirst()
@@ -106,6 +123,8 @@ public sealed interface HostFact {
         if (!rest.matches("\\d{1,12} .+")) return Optional.empty();
         String[] words = rest.split(" ", 2);
         Instant seen = Instant.ofEpochSecond(Long.parseLong(words[0]));
+        if (kind.equals("busy"))
+            return DiskJob.parse(words[1]).map(it -> new Busy(resource, seen, it));
         return Optional.of(new Running(resource, kind.equals("hidden"), seen, words[1]));
     }
 
@@ -120,6 +139,8 @@ public sealed interface HostFact {
         return switch (fact) {
             case Unfit(var resource, var defect, var subject) ->
                     resource + " " + defect.word() + " " + subject;
+            case Busy(var resource, var seen, var job) ->
+                    resource + " busy " + seen.getEpochSecond() + " " + job.format();
             case Running(var resource, var isHidden, var seen, var domain) ->
                     resource
                             + (isHidden ? " hidden " : " running ")

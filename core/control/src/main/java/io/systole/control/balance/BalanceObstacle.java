@@ -9,6 +9,7 @@ enum BalanceObstacle {
     PINNED("is pinned"),
     NOT_LIVE("can't migrate live"),
     UNHEALTHY("is unhealthy"),
+    DISK_JOB("has a backup or block job running"),
     RESTING("was moved in the last two hours"),
     FAILED_BEFORE("failed to migrate in the last day"),
     NOT_ALLOWED("may not run on the other hosts, or is held where it is"),

@@ -9,6 +9,7 @@ import io.systole.control.load.ClusterLoad;
 import io.systole.control.load.HostLoad;
 import io.systole.control.load.LoadLimits;
 import io.systole.control.report.MissedPrecheck;
+import io.systole.control.report.VmFinding;
 import io.systole.control.status.HostsAtRisk;
 import io.systole.control.status.MixedSchedulers;
 import io.systole.control.view.ClusterView;
@@ -54,6 +55,7 @@ final class BalancePlanner {
     private final Set<String> moved;
 
     private final Set<String> unhealthy = new HashSet<>();
+    private final Set<String> withDiskJob = new HashSet<>();
     private final ResourceTree resources;
 
     /// The resources in colocations that involve no clone.
@@ -125,6 +127,8 @@ final class BalancePlanner {
                                         && !view.snapshot().observe().isInMaintenance(it));
         cluster.observe().primitives().forEach(it -> states.put(it.id(), it));
         cluster.observe().failedChecks().forEach(it -> unhealthy.add(it.resource()));
+        for (VmFinding it : cluster.reports().prechecks().findings())
+            if (it.kind() == VmFinding.Kind.DISK_JOB) withDiskJob.add(it.resource());
         this.resources = view.snapshot().cib().resources();
         for (var it : Dependencies.of(view.snapshot().cib()).colocations())
             if (!resources.isCloned(it.resource()) && !resources.isCloned(it.with()))
@@ -241,6 +245,7 @@ final class BalancePlanner {
                 .filter(it -> !LenientParser.isTrue(it))
                 .isPresent()) return Optional.of(BalanceObstacle.EXCLUDED);
         if (unhealthy.contains(vm)) return Optional.of(BalanceObstacle.UNHEALTHY);
+        if (withDiskJob.contains(vm)) return Optional.of(BalanceObstacle.DISK_JOB);
         if (state.failedMigrations().stream()
                 .anyMatch(it ->
                         it.at().orElse(it.nextTry()).plus(Duration.ofDays(1)).isAfter(now.now())))

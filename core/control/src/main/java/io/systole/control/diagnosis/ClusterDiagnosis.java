@@ -59,7 +59,12 @@ public final class ClusterDiagnosis {
     public static Optional<Audit> audit(
             Snapshot snapshot, ClusterStatus status, Audit.Workers workers) {
         return status.hosts().size() * status.vms().size() <= MAX_AUDIT_SIZE
-                ? Optional.of(Audit.of(snapshot.cib(), snapshot.policy(), snapshot.now(), workers))
+                ? Optional.of(
+                        Audit.of(
+                                snapshot.afterDiskJobs().cib(),
+                                snapshot.policy(),
+                                snapshot.now(),
+                                workers))
                 : Optional.empty();
     }
 

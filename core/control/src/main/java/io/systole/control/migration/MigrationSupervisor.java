@@ -35,6 +35,7 @@ public final class MigrationSupervisor {
     private final NodeName host;
     private final Hypervisor hypervisor;
     private final LocalMigrationReports reports;
+    private final JobRefusals jobRefusals;
     private final Consumer<String> log;
 
     /// By transition key.
@@ -51,6 +52,7 @@ public final class MigrationSupervisor {
         this.host = host;
         this.hypervisor = hypervisor;
         this.reports = new LocalMigrationReports(writer);
+        this.jobRefusals = new JobRefusals(host);
         this.log = log;
     }
 
@@ -95,6 +97,7 @@ public final class MigrationSupervisor {
         // The DC rewrites a history in two changes of the CIB. In between the history is empty,
         // which says nothing about the host's migrations.
         if (hasHistory(histories)) followHistory(histories, now);
+        publishExcuses(now);
         for (OutgoingMigration it : outgoingMigrations.values())
             it.changed(
                     now,
@@ -170,6 +173,8 @@ public final class MigrationSupervisor {
                         .filter(OutgoingMigration::wasAborted)
                         .isPresent();
         if (!operation.isDenied() || wasAborted) return;
+        jobRefusals.failed(operation, now.now());
+        if (publishExcuses(now).contains(key)) return;
         Optional<String> error =
                 hypervisor
                         .lastError(guest(operation, now))
@@ -181,6 +186,13 @@ public final class MigrationSupervisor {
                 && it.isGuestGone())
             reports.publish(MigrationReport.Failed.withoutGuest(key, error));
         else error.ifPresent(it -> reports.publish(new MigrationReport.Failed(key, it)));
+    }
+
+    /// @return the keys of the failed operations that count as no attempt
+    private List<String> publishExcuses(Snapshot now) {
+        List<MigrationReport> excuses = jobRefusals.excuses(now);
+        excuses.forEach(reports::publish);
+        return excuses.stream().map(MigrationReport::key).toList();
     }
 
     private Hypervisor.Guest guest(RecordedMigration operation, Snapshot now) {

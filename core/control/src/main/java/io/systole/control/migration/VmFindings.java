@@ -66,10 +66,8 @@ public final class VmFindings {
         var defects = new LinkedHashMap<String, Map<NodeName, HostFact.Unfit>>();
         results.forEach((host, all) -> {
             for (PrecheckResult result : all) {
-                // A host keeps the state files of a guest that has left it.
                 if (result instanceof PrecheckResult.Found(var vm, var kind, var subject)
-                        && (!(kind.isOfState() || kind == Kind.PAUSED)
-                                || homes.getOrDefault(vm, host).equals(host)))
+                        && applies(kind, homes.getOrDefault(vm, host).equals(host)))
                     found.add(new VmFinding(vm, Optional.of(host), kind, subject));
                 if (result instanceof PrecheckResult.Lacks(var vm, var kind, var subject))
                     new MigrationProblem(vm, host, kind, subject)
@@ -87,6 +85,14 @@ public final class VmFindings {
                 withoutHost(vm, Optional.ofNullable(homes.get(vm)), online, byHost)
                         .ifPresent(found::add));
         return List.copyOf(found);
+    }
+
+    /// A host keeps the state files of a guest that has left it, and its report may be older than the departure.
+    ///
+    /// @param isHome whether the VM runs on the reporting host, or nowhere
+    private static boolean applies(Kind kind, boolean isHome) {
+        if (kind == Kind.OWN_DEFINITION) return !isHome;
+        return isHome || !(kind.isOfState() || kind == Kind.PAUSED || kind == Kind.DISK_JOB);
     }
 
     /// Returns a finding if no other host could start the VM, because each online host but its own lacks something that the VM

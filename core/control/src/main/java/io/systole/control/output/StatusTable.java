@@ -256,7 +256,11 @@ public final class StatusTable {
                             : view.host(host.name()) instanceof HostState.Blocked it
                                             && it.awaitsRetry()
                                     ? colors.busy("draining · waits for the next attempt")
-                                    : colors.bad("can't be emptied: " + remaining + stay);
+                                    : view.host(host.name()) instanceof HostState.Blocked waiting
+                                                    && waiting.awaitsJob()
+                                            ? colors.busy(
+                                                    "draining · waits for a backup or block job")
+                                            : colors.bad("can't be emptied: " + remaining + stay);
             case EMPTY, OFF -> {
                 if (!host.mayShutDown())
                     yield colors.bad("empty · " + ShutdownText.brief(view.shutdown(host.name())));

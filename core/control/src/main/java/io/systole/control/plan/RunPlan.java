@@ -41,7 +41,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     /// Plans a new run.
     public static RunPlan of(Snapshot cluster, List<NodeName> hosts, boolean isForced) {
         var turns = new ArrayList<Turn>();
-        Snapshot state = cluster;
+        Snapshot state = cluster.afterDiskJobs();
         for (NodeName host : hosts) {
             if (!turns.isEmpty()) state = after(turns.getLast().refill(), turns.getLast().host());
             ChangePlan drain =
@@ -58,7 +58,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         current.ifPresent(hosts::remove);
         boolean isForced = RunOptions.isForced(cluster.document());
         if (hosts.isEmpty()) return new RunPlan(List.of(), isForced);
-        if (current.isEmpty()) return of(cluster.atRest(), hosts, isForced);
+        if (current.isEmpty()) return of(cluster.afterDiskJobs().atRest(), hosts, isForced);
         NodeName host = current.get();
         Snapshot back =
                 CibValues.isOnline(cluster.document(), host) ? cluster : cluster.withJoined(host);
@@ -66,7 +66,8 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     }
 
     private static ChangePlan refill(Snapshot draining, NodeName host) {
-        return ChangePlan.of(draining.atRest(), new Request.UndrainHosts(List.of(host), false));
+        return ChangePlan.of(
+                draining.afterDiskJobs().atRest(), new Request.UndrainHosts(List.of(host), false));
     }
 
     private static Snapshot after(ChangePlan refill, NodeName host) {
@@ -114,6 +115,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .distinct()
                 .forEach(it -> lines.add(it.sentence()));
         turns.stream().flatMap(it -> it.drain().postCopyWarnings()).distinct().forEach(lines::add);
+        turns.stream().flatMap(it -> it.drain().awaitedJobs()).distinct().forEach(lines::add);
         var missed = turns.stream().flatMap(it -> it.drain().missedPrechecks().stream()).toList();
         MissedPrecheck.warnings(missed).forEach(it -> lines.add(it.sentence()));
         for (Turn turn : turns)

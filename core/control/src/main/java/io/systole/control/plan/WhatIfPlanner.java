@@ -100,7 +100,7 @@ final class WhatIfPlanner {
 
     PlanReport make() {
         var possible = new WhatIf(accepted, whatIf.lost(), whatIf.failedMigrations());
-        Snapshot cluster = possible.in(before);
+        Snapshot cluster = possible.in(before).afterDiskJobs();
         boolean isChange = !CibValues.hasSameConfiguration(before.document(), cluster.document());
         Schedule schedule = cluster.schedule();
         var first = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
@@ -240,7 +240,9 @@ final class WhatIfPlanner {
         var stopped = accepted.stream().flatMap(it -> it.stopped().stream()).toList();
         for (String resource : stopped) impact = RequestedStop.of(cluster, resource, impact);
         return stopped.isEmpty()
-                ? AdvisedImpact.of(impact, () -> Advisor.of(before.schedule()).forWhatIf(schedule))
+                ? AdvisedImpact.of(
+                        impact,
+                        () -> Advisor.of(before.afterDiskJobs().schedule()).forWhatIf(schedule))
                 : AdvisedImpact.withoutFixes(impact);
     }
 

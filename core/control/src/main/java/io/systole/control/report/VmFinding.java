@@ -1,5 +1,6 @@
 package io.systole.control.report;
 
+import io.systole.cib.status.DiskJob;
 import io.systole.model.Commands;
 import io.systole.model.ForeignText;
 import io.systole.model.NameList;
@@ -23,7 +24,7 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
         subject = ForeignText.plain(subject);
     }
 
-    /// The kinds, the worst first. `status` shows those up to [#MEDIUM_CHANGED].
+    /// The kinds, the worst first. `status` shows those up to [#DISK_JOB].
     public enum Kind {
         DISK_OUTDATED,
         MOUNT_HANGS,
@@ -40,12 +41,16 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
         GUEST_CHANGED,
         LIBVIRT_CHANGED,
         MEDIUM_CHANGED,
+
+        /// A backup or a block job runs. The subject is the text of a [DiskJob].
+        DISK_JOB,
         SNAPSHOTS,
         CANNOT_MIGRATE,
         LOCAL_DISK,
         STORAGE_NOT_ORDERED,
         GUEST_SERVICE,
         HOOK_REFUSED,
+        OWN_DEFINITION,
         UNMANAGED,
         NOT_CHECKED;
 
@@ -55,7 +60,7 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
         }
 
         public boolean isInStatus() {
-            return compareTo(MEDIUM_CHANGED) <= 0;
+            return compareTo(DISK_JOB) <= 0;
         }
 
         public boolean isOfState() {
@@ -72,7 +77,10 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
     public static List<VmFinding> merged(List<VmFinding> findings) {
         var alike = new LinkedHashMap<VmFinding, List<String>>();
         for (VmFinding it : findings) {
-            boolean isCommon = it.kind == Kind.UNMANAGED || it.kind == Kind.COPY_OUTDATED;
+            boolean isCommon =
+                    it.kind == Kind.UNMANAGED
+                            || it.kind == Kind.COPY_OUTDATED
+                            || it.kind == Kind.OWN_DEFINITION;
             var key =
                     isCommon
                             ? new VmFinding(
@@ -123,6 +131,14 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
                             "%1$s differs from its definition: it has %3$s";
                     case LIBVIRT_CHANGED ->
                             "libvirt's own definition of %1$s on %2$s differs from the cluster's: it has %3$s";
+                    case DISK_JOB ->
+                            "%1$s can't migrate from %2$s until "
+                                    + DiskJob.parse(subject)
+                                            .map(DiskJob::describe)
+                                            .orElse("its job")
+                                    + " has ended";
+                    case OWN_DEFINITION ->
+                            "libvirt on %2$s has a definition of its own for %1$s, which the cluster runs elsewhere";
                     case SNAPSHOTS -> "libvirt refuses to migrate %1$s while it has snapshots";
                     case CANNOT_MIGRATE -> "%1$s %3$s";
                     case LOCAL_DISK -> "%3$s of %1$s seems to be local to %2$s";
@@ -168,6 +184,13 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
                             "To keep the change: systole edit %1$s --sync --from %2$s. To discard it, name another host.";
                     case GUEST_CHANGED, MEDIUM_CHANGED, LIBVIRT_CHANGED ->
                             "The next start undoes that. To keep it: systole edit %1$s --from-guest";
+                    case DISK_JOB ->
+                            DiskJob.parse(subject)
+                                    .map(it ->
+                                            "If that is stuck, run on %2$s: " + it.abortCommand())
+                                    .orElse("`virsh domjobinfo` on %2$s shows it.");
+                    case OWN_DEFINITION ->
+                            "A backup tool there takes the guest for shut off, and may read its disks or start it a second time. Remove that definition: systole edit --sync";
                     case SNAPSHOTS -> "On %2$s, see: virsh snapshot-list %3$s";
                     case CANNOT_MIGRATE ->
                             "A drain would keep trying to migrate it. Remove the cause, or its meta-attribute allow-migrate.";

@@ -86,15 +86,18 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         .toList();
         return defects.isEmpty()
                 ? plan
-                : of(before, request, ForcedMigrations.overriding(plan.after(), defects));
+                : of(
+                        before,
+                        request,
+                        ForcedMigrations.overriding(before.with(plan.changed()), defects));
     }
 
     private static ChangePlan of(Snapshot before, Request request, Element changed) {
-        Schedule schedule = before.with(changed).schedule();
+        Snapshot after = before.with(changed).afterDiskJobs();
+        Schedule schedule = after.schedule();
         ImpactReport impact =
                 request.stopped()
-                        .map(resource ->
-                                RequestedStop.of(before.with(changed), resource, schedule.impact()))
+                        .map(resource -> RequestedStop.of(after, resource, schedule.impact()))
                         .orElseGet(schedule::impact);
         List<String> aborted =
                 cancelled(before, changed)
@@ -150,9 +153,9 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return cluster.reports().prechecks().boot(migration.source()).isPresent();
     }
 
-    /// Returns the cluster with the change, before its transition.
+    /// Returns the cluster with the change, before its transition. Like the plan, it assumes that backups and block jobs have ended.
     public Snapshot after() {
-        return before.with(changed);
+        return before.with(changed).afterDiskJobs();
     }
 
     /// Returns the reported defects that prevent a requested move.
@@ -200,7 +203,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         var interrupted = new ArrayList<>(outages());
         interrupted.removeIf(it -> requested.contains(InstanceName.base(it.resource())));
         if (!interrupted.isEmpty()) {
-            List<Outage> due = before.schedule().impact().planned();
+            List<Outage> due = before.afterDiskJobs().schedule().impact().planned();
             interrupted.removeIf(it -> due.stream().anyMatch(other -> isSame(it, other)));
         }
         return interrupted.stream().map(Outage::resource).toList();
@@ -281,7 +284,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         isForced || !request.needsPrechecks()
                                 ? Optional.empty()
                                 : precheckRefusal())
-                .or(() -> isForced ? Optional.empty() : new GuestLosses(this).ofData());
+                .or(() -> isForced ? Optional.empty() : new GuestLosses(this).ofData())
+                .or(() -> isForced ? Optional.empty() : new AwaitedDiskJobs(this).refusal(request));
     }
 
     public String withDefects(String refusal, Request.DrainHosts drain) {
@@ -296,7 +300,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .filter(it -> !it.isEmpty())
                 .map(ChangePlan::refusal)
                 .or(new GuestLosses(this)::ofData)
-                .or(new GuestLosses(this)::ofSnapshots);
+                .or(new GuestLosses(this)::ofSnapshots)
+                .or(new AwaitedDiskJobs(this)::refusalWithoutWaiting);
     }
 
     static String refusal(List<MigrationProblem> defects) {
@@ -314,6 +319,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         problems().forEach(it -> notes.add(it.sentence()));
         warningsBeside(request.defects(this)).forEach(it -> notes.add(it.sentence()));
         postCopyWarnings().forEach(notes::add);
+        awaitedJobs().forEach(notes::add);
         new GuestLosses(this).warnings().forEach(notes::add);
         if (request.needsPrechecks())
             MissedPrecheck.warnings(missedPrechecks()).forEach(it -> notes.add(it.sentence()));
@@ -330,6 +336,11 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                 .anyMatch(defect ->
                                         defect.resource().equals(it.resource())
                                                 && defect.host().equals(it.host())));
+    }
+
+    /// Returns a note for each migration that has to wait for a backup or a block job.
+    public Stream<String> awaitedJobs() {
+        return new AwaitedDiskJobs(this).notes();
     }
 
     public Stream<String> postCopyWarnings() {
@@ -359,7 +370,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     private Advisor advisor() {
-        return Advisor.of(before.schedule()).forWhatIf(schedule);
+        return Advisor.of(before.afterDiskJobs().schedule()).forWhatIf(schedule);
     }
 
     /// Returns the stopped resources that start, each with its host.
@@ -380,7 +391,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// Returns the resources that are interrupted or started even without the change.
     Set<String> interruptedOrStartedAnyway() {
-        Schedule due = before.schedule();
+        Schedule due = before.afterDiskJobs().schedule();
         var resources = new HashSet<>(starts(due).keySet());
         due.impact().planned().forEach(it -> resources.add(it.resource()));
         return resources;
@@ -428,7 +439,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// For a relocation, returns why the resource would not start on this host after its stop, or would not stay there.
     Optional<String> whyNotStartedOn(String resource, NodeName host) {
-        Snapshot down = RequestedStop.down(before.with(changed), resource);
+        Snapshot down = RequestedStop.down(after(), resource);
         return whyNotThere(down, resource, host)
                 .or(() -> whyNotStaying(down.afterTransition(), resource, host));
     }

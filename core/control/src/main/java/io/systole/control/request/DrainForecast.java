@@ -23,7 +23,7 @@ public final class DrainForecast {
 
     /// Returns why hosts can't be emptied, if that is certain.
     public static Optional<String> obstacles(ChangePlan plan, List<NodeName> hosts) {
-        Snapshot cluster = plan.before().with(plan.changed());
+        Snapshot cluster = plan.after();
         boolean mayStay =
                 !plan.impact().stays().isEmpty()
                         || !plan.blockingDoubts().isEmpty()
@@ -42,7 +42,7 @@ public final class DrainForecast {
     /// Returns a note for each host that can't be shut down when it is empty.
     public static List<String> quorum(ChangePlan plan, List<NodeName> hosts) {
         var notes = new ArrayList<String>();
-        var view = ClusterView.unsettled(plan.before().with(plan.changed()));
+        var view = ClusterView.unsettled(plan.after());
         for (NodeName host : hosts) {
             ShutdownSafety shutdown = view.shutdown(host);
             if (!shutdown.isHarmless())
@@ -117,7 +117,9 @@ public final class DrainForecast {
                         (it.isWorthWaitingFor() ? waiting : blocked)
                                 .add(
                                         HostStateText.blocked(host, it)
-                                                + (it.nextTry().isPresent() && !it.awaitsRetry()
+                                                + (it.nextTry().isPresent()
+                                                                && !it.awaitsRetry()
+                                                                && !it.awaitsJob()
                                                         ? " The scheduler will check again."
                                                         : ""));
                 case HostState.Lost() -> blocked.add(HostStateText.why(view, host));

@@ -458,8 +458,7 @@ public sealed interface Request
                             .anyMatch(live ->
                                     parts.contains(live.resource()) && live.to().equals(target));
             if (comes)
-                return ChangePlan.whyNotStaying(
-                        plan.before().with(plan.changed()).afterTransition(), resource, target);
+                return ChangePlan.whyNotStaying(plan.after().afterTransition(), resource, target);
             // The changed CIB has no rule for the move, because the resource is pinned.
             if (!MigrationRule.isUnderWay(plan.changed(), resource))
                 return Optional.of(
@@ -467,7 +466,7 @@ public sealed interface Request
                                 .strip());
             // The causes come from the plan with the request. The fix is searched in the present
             // cluster, without the request.
-            var fix = Advisor.of(plan.before().schedule()).fixFor(resource, target);
+            var fix = Advisor.of(plan.before().afterDiskJobs().schedule()).fixFor(resource, target);
             var whyNot =
                     plan.schedule()
                             .explanation()

@@ -416,8 +416,9 @@ final class ProtectionAssessor {
         var parts = new ArrayList<String>();
         if (!occupied.isEmpty()) parts.add(subject(occupied, "is", "are") + " being drained");
         for (NodeName host : occupied)
-            if (view.host(host) instanceof HostState.Blocked it && it.nextTry().isEmpty())
-                parts.add("%s can't leave %s".formatted(it.names(), host));
+            if (view.host(host) instanceof HostState.Blocked it
+                    && it.nextTry().isEmpty()
+                    && !it.awaitsJob()) parts.add("%s can't leave %s".formatted(it.names(), host));
         if (!empty.isEmpty()) parts.add(subject(empty, "is", "are") + " drained");
         if (isLast)
             parts.add(

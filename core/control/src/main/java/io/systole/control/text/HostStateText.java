@@ -113,7 +113,9 @@ public final class HostStateText {
 
     /// Returns why a resource does not leave its host, as a clause.
     public static String because(HostState.Remaining remaining) {
-        return remaining.failures().isEmpty() ? remaining.because() : failed(remaining.failures());
+        return remaining.failures().isEmpty() || remaining.awaitsJob()
+                ? remaining.because()
+                : failed(remaining.failures());
     }
 
     /// Returns a clause such as `its migration has failed once to xen1 and 3 times to xen3`.
@@ -142,6 +144,8 @@ public final class HostStateText {
         if (blocked.awaitsRetry() && blocked.isWorthWaitingFor())
             return "%s is not empty yet: %s. Next attempt at %s."
                     .formatted(host, String.join("; ", reasons), blocked.nextTry().orElseThrow());
+        if (blocked.awaitsJob() && blocked.isWorthWaitingFor())
+            return "%s is not empty yet: %s.".formatted(host, String.join("; ", reasons));
         var text =
                 new StringBuilder(
                         "%s can NOT be emptied: %s.".formatted(host, String.join("; ", reasons)));

@@ -20,7 +20,12 @@ public final class WaitingText {
     public static Optional<String> of(ClusterView view) {
         if (view.isSettled())
             return view.nextTry()
-                    .map("Waiting for the scheduler's next attempt, at %s."::formatted);
+                    .map("Waiting for the scheduler's next attempt, at %s."::formatted)
+                    .or(() ->
+                            view.stays().stream()
+                                    .filter(it -> it.answer().awaitsJob())
+                                    .map(it -> it.answer().describe())
+                                    .findFirst());
         Snapshot cluster = view.snapshot();
         Observation observed = cluster.observe();
         for (NodeName host : cluster.hosts())

@@ -265,7 +265,8 @@ public record ClusterView(
                 state.doubt().map(UncertainVm::remedy).orElse(""),
                 List.of(),
                 because,
-                state.doubt());
+                state.doubt(),
+                false);
     }
 
     /// A failed, unmanaged resource counts as running until its host leaves the cluster. Only then would the resource's
@@ -318,7 +319,9 @@ public record ClusterView(
                                         stay.answer().because(),
                                         stay.fix().map(Fix::brief).orElse(""),
                                         failures,
-                                        stay.answer().kind()))
+                                        stay.answer().kind(),
+                                        Optional.empty(),
+                                        stay.answer().awaitsJob()))
                         .findFirst()
                         .orElseGet(() ->
                                 new HostState.Remaining(

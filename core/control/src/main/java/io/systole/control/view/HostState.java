@@ -39,7 +39,12 @@ public sealed interface HostState {
 
         /// Whether a command that waits for the host should keep waiting.
         public boolean isWorthWaitingFor() {
-            return nextTry.isPresent() && exhausted.isEmpty();
+            return (nextTry.isPresent() || awaitsJob()) && exhausted.isEmpty();
+        }
+
+        /// Whether a VM leaves by itself when its backup or block job has ended.
+        public boolean awaitsJob() {
+            return remaining.stream().anyMatch(Remaining::awaitsJob);
         }
 
         /// Whether a migration has failed that will be tried again.
@@ -76,14 +81,15 @@ public sealed interface HostState {
             String remedy,
             List<PrimitiveState.FailedMigration> failures,
             String kind,
-            Optional<UncertainVm> doubt) {
+            Optional<UncertainVm> doubt,
+            boolean awaitsJob) {
         Remaining(
                 String resource,
                 String because,
                 String remedy,
                 List<PrimitiveState.FailedMigration> failures,
                 String kind) {
-            this(resource, because, remedy, failures, kind, Optional.empty());
+            this(resource, because, remedy, failures, kind, Optional.empty(), false);
         }
     }
 

@@ -6,6 +6,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.BusyFacts;
 import io.systole.control.edit.CibValues;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
@@ -133,6 +134,12 @@ public final class Snapshot {
     /// Returns the simulated state after all transitions that are due, including those that follow from earlier ones.
     public Snapshot atRest() {
         return at(new TransitionForecast(schedule()).last());
+    }
+
+    /// Returns the state after the running backups and block jobs have ended. The hosts' reports still name them.
+    public Snapshot afterDiskJobs() {
+        Element changed = BusyFacts.without(document);
+        return changed == document ? this : with(changed);
     }
 
     /// Returns the state from which a later plan starts.

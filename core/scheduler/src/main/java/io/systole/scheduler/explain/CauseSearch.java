@@ -229,6 +229,7 @@ final class CauseSearch {
         if (hold instanceof Hold it
                 && (it.reason() == HoldReason.Plain.CANCELLED
                         || it.reason() instanceof HoldReason.GivesWay
+                        || it.reason() instanceof HoldReason.AwaitsJob
                         || it.reason() instanceof HoldReason.NoFitHost)) return List.of();
         boolean spares = hold instanceof Hold it && it.reason() instanceof HoldReason.Spares;
         if (related != hold.resource() && !spares) return outcomeCauses(related);

@@ -2,6 +2,7 @@ package io.systole.scheduler.migration;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
+import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -74,6 +75,7 @@ public final class MigrationHistoryCleanup {
         for (OperationHistory history : histories) {
             if (!hasMigration(history)) continue;
             nodes.add(history.node());
+            nodes.addAll(withWrongCount(history, histories));
             isOutdated |=
                     hasBrokenMigration(history.entries()) || isArrivalMissing(history, histories);
         }
@@ -82,6 +84,22 @@ public final class MigrationHistoryCleanup {
                         .map(situation::of)
                         .allMatch(node -> node.online() && node.isClean() && !node.pending());
         return isOutdated && canAllDelete ? List.copyOf(nodes) : List.of();
+    }
+
+    /// Returns the target of an aborted migration, if its probe was planned before the report of the abort arrived. That probe
+    /// counts the migration as a failure, and would be believed once the source's history is gone.
+    private static List<Node> withWrongCount(
+            OperationHistory source, List<OperationHistory> histories) {
+        var targets = new ArrayList<Node>();
+        for (HistoryEntry aborted : source.entries())
+            if (aborted.wasAborted() && aborted.note() instanceof Note.MigrationFailures)
+                for (OperationHistory other : histories)
+                    if (other.node().name().isSame(aborted.attribute("migrate_target", ""))
+                            && other.entries().stream()
+                                    .anyMatch(
+                                            it -> it.isProbe() && it.note().equals(aborted.note())))
+                        targets.add(other.node());
+        return targets;
     }
 
     private static boolean hasMigration(OperationHistory history) {

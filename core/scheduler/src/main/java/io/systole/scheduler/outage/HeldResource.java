@@ -6,14 +6,16 @@ import io.systole.model.NodeName;
 ///
 /// @param because a clause without a subject that says why the resource should leave, and why it stays
 /// @param kind    a key that is equal for resources whose causes are of the same kinds; not for display
-public record HeldResource(String resource, NodeName node, String because, String kind) {
+/// @param awaitsJob it leaves by itself when its backup or block job has ended
+public record HeldResource(
+        String resource, NodeName node, String because, String kind, boolean awaitsJob) {
     /// Uses the sentence as the kind, for callers that don't know the causes.
     public HeldResource(String resource, NodeName node, String because) {
-        this(resource, node, because, because);
+        this(resource, node, because, because, false);
     }
 
     public HeldResource ofKind(String other) {
-        return new HeldResource(resource, node, because, other);
+        return new HeldResource(resource, node, because, other, awaitsJob);
     }
 
     public String describe() {

@@ -12,6 +12,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.DeadlockDetector;
 import io.systole.scheduler.plan.MoveKind;
@@ -212,9 +213,15 @@ public final class ImpactAnalysis {
     public List<HeldResource> stays(Function<Hold, String> because) {
         return assignment.holds().inPlace().stream()
                 .filter(hold -> staysInPlace(hold.resource()))
-                .map(hold ->
-                        new HeldResource(
-                                hold.resource().id(), hold.node().name(), because.apply(hold)))
+                .map(hold -> {
+                    String text = because.apply(hold);
+                    return new HeldResource(
+                            hold.resource().id(),
+                            hold.node().name(),
+                            text,
+                            text,
+                            hold.reason() instanceof HoldReason.AwaitsJob);
+                })
                 .toList();
     }
 

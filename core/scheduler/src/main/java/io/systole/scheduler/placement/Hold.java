@@ -54,6 +54,9 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
             case HoldReason.CleanUp(var leftovers) ->
                     MigrationState.Arrived.describe(leftovers, true);
             case HoldReason.NoFitHost(var defect) -> "no other node can take it: " + defect;
+            case HoldReason.AwaitsJob(var job) ->
+                    "it migrates when %s has ended (if that is stuck, run on %s: %s)"
+                            .formatted(job.describe(), node, job.abortCommand());
             case HoldReason.GivesWay(var work) -> work.describe() + " comes before its migration";
             case HoldReason.Plain.DRAIN_STAY -> node + " is drained, and on-drain is stay";
             case HoldReason.Plain.CANCELLED -> "its migration was cancelled";

@@ -1,5 +1,6 @@
 package io.systole.scheduler.placement;
 
+import io.systole.cib.status.DiskJob;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -37,6 +38,9 @@ public sealed interface HoldReason {
     /// @param defect the defect of one such host, as a clause
     record NoFitHost(String defect) implements HoldReason {}
 
+    /// Its hypervisor would refuse the migration until the job has ended.
+    record AwaitsJob(DiskJob job) implements HoldReason {}
+
     /// Its migration is left for a later transition.
     record GivesWay(UrgentWork work) implements HoldReason {}
 
@@ -56,7 +60,13 @@ public sealed interface HoldReason {
             case Spares it -> Optional.of(it.interrupted());
             case Accompanies it -> Optional.of(it.other());
             case NeededBy it -> Optional.of(it.user());
-            case LacksRoom _, Migration _, CleanUp _, NoFitHost _, GivesWay _, Plain _ ->
+            case LacksRoom _,
+                    Migration _,
+                    CleanUp _,
+                    NoFitHost _,
+                    AwaitsJob _,
+                    GivesWay _,
+                    Plain _ ->
                     Optional.empty();
         };
     }

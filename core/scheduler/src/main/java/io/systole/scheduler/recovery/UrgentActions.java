@@ -107,6 +107,12 @@ public final class UrgentActions {
         return new HashSet<>(works.values()).containsAll(other.works.values());
     }
 
+    /// Like [#includes], but a shutdown may be missing.
+    public boolean includesBesideShutdowns(UrgentActions other) {
+        return other.works.values().stream()
+                .allMatch(it -> it instanceof UrgentWork.Shutdown || works.containsValue(it));
+    }
+
     /// The actions that wait for a migration.
     public Set<PlannedAction> afterMigrations() {
         return paths.withSuccessors(paths.chosen(it -> it.is(Task.MIGRATE_TO)));

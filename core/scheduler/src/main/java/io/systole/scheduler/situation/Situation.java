@@ -1,6 +1,7 @@
 package io.systole.scheduler.situation;
 
 import io.systole.cib.rule.RuleContext.Changes;
+import io.systole.cib.status.DiskJob;
 import io.systole.cib.status.TicketState;
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
@@ -48,6 +49,9 @@ public interface Situation {
 
     /// Returns the hypervisors' reports that the VM runs, under either policy.
     List<RunningReport> runningReports(Primitive vm);
+
+    /// Returns the backup or block job that a migration of the VM should wait for.
+    Optional<DiskJob> diskJob(Primitive vm);
 
     /// Returns the primitives recorded as running on the node, in the order of reading.
     List<Primitive> runningOn(Node node);

@@ -1,6 +1,7 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.DiskJob;
 import io.systole.cib.status.HostFact;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.model.Behavior;
@@ -18,14 +19,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reads the [HostFact]s from node attributes, and derives where a VM is reported running and which hosts are unfit for it. A
-/// fact counts only if its host is online and will not be fenced. It must also concern a libvirt or Xen VM that may run only
-/// once.
+/// Reads the [HostFact]s from node attributes, and derives where a VM is reported running, which hosts are unfit for it, and
+/// which job it waits for. A fact counts only if its host is online and will not be fenced. It must also concern a libvirt or Xen
+/// VM that may run only once.
 final class HostFacts {
     private record Report(Node host, HostFact fact) {}
 
     private final SituationBuilder builder;
     private final Map<String, List<Report>> reports = new HashMap<>();
+
+    private final Map<Primitive, DiskJob> jobs = new HashMap<>();
 
     HostFacts(SituationBuilder builder) {
         this.builder = builder;
@@ -60,6 +63,25 @@ final class HostFacts {
                     && it.isValid(builder.inventoryBuilder.now()))
                 running.putIfAbsent(report.host(), new RunningReport(report.host(), it));
         return List.copyOf(running.values());
+    }
+
+    /// Notes the job that keeps the VM from migrating. Call this when it is known where the VM runs.
+    void readJob(Primitive vm) {
+        var inventory = builder.inventoryBuilder;
+        if (!inventory.policy().has(Behavior.AWAIT_DISK_JOBS)) return;
+        for (Report report : about(vm))
+            if (report.fact() instanceof HostFact.Busy it
+                    && it.isValid(inventory.now())
+                    && builder.of(vm).active.equals(List.of(report.host()))
+                    && canWait(report.host())) {
+                jobs.put(vm, it.job());
+                // The expiry is no retry, for which a command would wait.
+                inventory.ruleChanges().at(it.expiry());
+            }
+    }
+
+    Optional<DiskJob> job(Primitive vm) {
+        return Optional.ofNullable(jobs.get(vm));
     }
 
     UnfitHosts unfit(Primitive vm) {

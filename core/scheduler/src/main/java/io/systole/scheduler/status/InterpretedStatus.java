@@ -1,6 +1,7 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.rule.RuleContext.Changes;
+import io.systole.cib.status.DiskJob;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.TicketState;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
@@ -143,6 +144,11 @@ public final class InterpretedStatus implements Situation {
     @Override
     public List<RunningReport> runningReports(Primitive vm) {
         return builder.facts.running(vm);
+    }
+
+    @Override
+    public Optional<DiskJob> diskJob(Primitive vm) {
+        return builder.facts.job(vm);
     }
 
     @Override

@@ -81,7 +81,10 @@ final class StatusInterpreter {
         histories.confirmFailuresOnUncleanNodes();
         guests.settle();
         for (Resource resource : inventoryBuilder.topLevel())
-            resource.forEachPrimitive(it -> builder.of(it).unfit = builder.facts.unfit(it));
+            resource.forEachPrimitive(it -> {
+                builder.of(it).unfit = builder.facts.unfit(it);
+                builder.facts.readJob(it);
+            });
         if (inventoryBuilder.policy().has(Behavior.AWAIT_SERVICE_IN_BACKGROUND))
             for (Resource resource : inventoryBuilder.topLevel())
                 resource.forEachPrimitive(this::readServiceWait);

@@ -60,6 +60,7 @@ public final class GuestFollower {
     private Optional<Instant> failingSince = Optional.empty();
     private Instant nextAttempt = Instant.EPOCH;
     private volatile List<PrecheckResult> findings = List.of();
+    private volatile Instant inspectedAt = Instant.EPOCH;
 
     /// @param areCopiesEqual whether all hosts report the same definition of a VM
     public GuestFollower(
@@ -82,6 +83,11 @@ public final class GuestFollower {
     /// Returns the findings of the last poll.
     public List<PrecheckResult> findings() {
         return findings;
+    }
+
+    /// Returns when the root helper has last answered.
+    public Instant inspectedAt() {
+        return inspectedAt;
     }
 
     /// Call this periodically while the CIB is up to date.
@@ -111,6 +117,7 @@ public final class GuestFollower {
         if (!isKnown) running = writer.isOnline(document) ? mayBeLibvirtVms(document) : List.of();
         List<String> answer =
                 running.isEmpty() ? List.of() : writer.ask("guests", running.stream());
+        inspectedAt = clock.instant();
         if (isKnown && answer.equals(lastAnswer)) return;
         List<GuestReport> reports = GuestReportFormat.parse(answer);
         var found =

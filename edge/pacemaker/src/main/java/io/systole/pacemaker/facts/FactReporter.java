@@ -5,6 +5,7 @@ import io.systole.cib.status.HostFact;
 import io.systole.control.edit.CibValues;
 import io.systole.control.facts.DefectFinder;
 import io.systole.control.facts.GuestName;
+import io.systole.control.facts.JobFinder;
 import io.systole.control.facts.PublishedFacts;
 import io.systole.control.facts.RescanTriggers;
 import io.systole.control.facts.StrayFinder;
@@ -22,6 +23,7 @@ import io.systole.pacemaker.xen.Xl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,8 +33,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// A task of `systoled` that publishes [HostFact]s for the scheduler: the VMs that this host can't run (*defects*), and its stray
-/// guests. One thread lists the domains and another checks the VMs' files. So a hung mount blocks only the second, and the report
+/// A task of `systoled` that publishes [HostFact]s for the scheduler: the VMs that this host can't run (*defects*), its stray
+/// guests, and its backups and block jobs. One thread lists the domains and another checks the VMs' files. So a hung mount blocks only the second, and the report
 /// of a stray guest does not expire.
 public final class FactReporter {
     /// The pause between two calls of [#update].
@@ -46,6 +48,7 @@ public final class FactReporter {
     private final Consumer<String> log;
     private final DefectFinder defects;
     private final StrayFinder strays;
+    private final JobFinder jobs = new JobFinder();
     private final PollSchedule fileSchedule = new PollSchedule(Duration.ofSeconds(2));
     private final PollSchedule domainSchedule = new PollSchedule(Duration.ZERO);
     private Element lastCib = Element.of("cib");
@@ -54,6 +57,7 @@ public final class FactReporter {
     private List<HostFact> logged = List.of();
     private boolean isChecked;
     private boolean usesDefects;
+    private boolean usesJobs;
     private Optional<String> listFailure = Optional.empty();
 
     public FactReporter(
@@ -172,14 +176,29 @@ public final class FactReporter {
         publish(now);
     }
 
+    // ---- Backups and block jobs.
+
+    /// Takes the findings about the running guests, and publishes the facts if a job has begun or ended.
+    ///
+    /// @param at when the guests were inspected
+    public synchronized void inspected(List<PrecheckResult> findings, Instant at) {
+        if (!jobs.update(findings, at)) return;
+        Snapshot now = cluster.get();
+        // Under the policy `pacemaker`, publishing jobs would only abort transitions.
+        usesJobs = now.policy() == Policy.CONTINUITY;
+        // Until the first check, the CIB has the facts of the former run of the daemon.
+        if (isChecked) publish(now);
+    }
+
     // ---- The report.
 
     private void publish(Snapshot now) {
         var facts = new ArrayList<HostFact>(strays.reports());
+        if (usesJobs) facts.addAll(jobs.facts());
         if (usesDefects) facts.addAll(defects.defects());
         try {
             attribute.update(facts, PublishedFacts.of(now.document(), host), now.now());
-            log(facts);
+            log(facts.stream().filter(it -> !(it instanceof HostFact.Busy)).toList());
             if (listFailure.isEmpty()) status.succeeded();
         } catch (ToolException failure) {
             status.failed(
@@ -199,6 +218,7 @@ public final class FactReporter {
                 case HostFact.Unfit it -> {
                     if (!known.contains(it)) problems.add(MigrationProblem.of(host, it));
                 }
+                case HostFact.Busy _ -> {}
                 case HostFact.Running it -> {
                     if (logged.stream()
                             .noneMatch(old ->

@@ -41,6 +41,7 @@ final class GuestInspector {
 
     private final LocalDefinitions definitions;
     private final LibvirtGuests guests;
+    private final DiskJobs jobs = new DiskJobs();
     private final Path root;
     private final Map<String, Comparison> comparisons = new HashMap<>();
     private final Map<String, Saved> saved = new HashMap<>();
@@ -104,6 +105,12 @@ final class GuestInspector {
                                         id.equals(definition.name())
                                                 ? it
                                                 : it + "; its domain is " + definition.name())));
+        try {
+            jobs.of(root, definition.name())
+                    .ifPresent(it -> found.add(new Found(id, Kind.DISK_JOB, it.format())));
+        } catch (IOException failure) {
+            found.add(new Found(id, Kind.GUEST_UNREADABLE, String.valueOf(failure.getMessage())));
+        }
         String own =
                 root.resolve("etc/libvirt/qemu").resolve(definition.name() + ".xml").toString();
         Optional<Definition> persistent =

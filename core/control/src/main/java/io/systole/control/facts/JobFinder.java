@@ -1,0 +1,63 @@
+package io.systole.control.facts;
+
+import io.systole.cib.status.DiskJob;
+import io.systole.cib.status.HostFact;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.VmFinding;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Turns the backups and block jobs that one host sees into [HostFact.Busy] facts, which change as seldom as possible.
+public final class JobFinder {
+    /// How long a fact outlasts its job. A backup tool still asks libvirt for the result, or begins the job for the next disk.
+    private static final Duration LINGER = Duration.ofSeconds(5);
+
+    private static final Duration RENEWAL = HostFact.Busy.LIFETIME.dividedBy(2);
+
+    private record Seen(HostFact.Busy fact, Instant last) {}
+
+    private final Map<String, Seen> jobs = new LinkedHashMap<>();
+
+    /// Returns the job among the findings about the running guests.
+    public static Optional<DiskJob> job(PrecheckResult finding) {
+        return finding instanceof PrecheckResult.Found(_, var kind, var subject)
+                        && kind == VmFinding.Kind.DISK_JOB
+                ? DiskJob.parse(subject)
+                : Optional.empty();
+    }
+
+    /// @param at when the guests were inspected. Findings that are not repeated renew no fact, so it expires
+    /// @return whether the facts have changed
+    public boolean update(List<PrecheckResult> findings, Instant at) {
+        List<HostFact.Busy> before = facts();
+        jobs.values().removeIf(it -> isOlder(it.last, at, LINGER));
+        // All are renewed together, which aborts only one transition.
+        boolean isDue = before.stream().anyMatch(it -> isOlder(it.seen(), at, RENEWAL));
+        for (PrecheckResult finding : findings)
+            job(finding)
+                    .ifPresent(job -> {
+                        Instant seen =
+                                before.stream()
+                                        .filter(it -> it.resource().equals(finding.resource()))
+                                        .filter(it -> !isDue && it.job().equals(job))
+                                        .map(HostFact.Busy::seen)
+                                        .findFirst()
+                                        .orElse(at);
+                        var fact = new HostFact.Busy(finding.resource(), seen, job);
+                        jobs.put(finding.resource(), new Seen(fact, at));
+                    });
+        return !facts().equals(before);
+    }
+
+    public List<HostFact.Busy> facts() {
+        return jobs.values().stream().map(Seen::fact).toList();
+    }
+
+    private static boolean isOlder(Instant then, Instant now, Duration age) {
+        return Duration.between(then, now).abs().compareTo(age) >= 0;
+    }
+}

@@ -1,0 +1,52 @@
+package io.systole.control.request;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.control.report.VmFinding;
+import io.systole.model.Behavior;
+import io.systole.scheduler.outage.ImpactReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Builds the notes and refusals of a [ChangePlan] for the migrations that a backup or a block job holds up.
+record AwaitedDiskJobs(ChangePlan plan) {
+    private List<VmFinding> jobs() {
+        return plan.before().reports().prechecks().findings().stream()
+                .filter(it -> it.kind() == VmFinding.Kind.DISK_JOB && leaves(it, plan.impact()))
+                .toList();
+    }
+
+    private static boolean leaves(VmFinding job, ImpactReport impact) {
+        return impact.live().stream()
+                .anyMatch(it ->
+                        it.resource().equals(job.resource())
+                                && job.host().equals(Optional.of(it.from())));
+    }
+
+    Stream<String> notes() {
+        return jobs().stream().map(it -> it.sentence() + " " + it.advice());
+    }
+
+    /// Refuses `systole migrate`, whose rule would expire during a long backup. A drain waits instead.
+    Optional<String> refusal(Request request) {
+        if (!(request instanceof Request.MigrateResource) || jobs().isEmpty())
+            return Optional.empty();
+        ImpactReport anyway = plan.before().afterDiskJobs().schedule().impact();
+        return refusal(
+                jobs().stream().filter(it -> !leaves(it, anyway)), "Repeat the command then.");
+    }
+
+    /// Refuses any migration if the scheduler would not wait for the job. Under `pacemaker` the failed attempt restarts the VM.
+    Optional<String> refusalWithoutWaiting() {
+        return plan.before().policy().has(Behavior.AWAIT_DISK_JOBS)
+                ? Optional.empty()
+                : refusal(jobs().stream(), "Repeat the command then. To try anyway, add --force.");
+    }
+
+    private static Optional<String> refusal(Stream<VmFinding> jobs, String nextStep) {
+        return Optional.of(jobs.map(VmFinding::sentence).collect(joining("\n")))
+                .filter(it -> !it.isEmpty())
+                .map(it -> it + " " + nextStep);
+    }
+}

@@ -1,0 +1,31 @@
+package io.systole.scheduler.recovery;
+
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Finds the migrations of a plan that libvirt would refuse, because a backup or a block job of the VM is running.
+public final class AwaitedJobs {
+    private AwaitedJobs() {}
+
+    /// Returns a hold for each such VM. A migration that has begun is finished.
+    public static List<Hold> holds(ImpactAnalysis analysis) {
+        var situation = analysis.situation();
+        var holds = new ArrayList<Hold>();
+        for (Primitive vm : analysis.migrating())
+            situation
+                    .diskJob(vm)
+                    .filter(_ -> situation.of(vm).requiredNode().isEmpty())
+                    .ifPresent(job ->
+                            holds.add(
+                                    new Hold(
+                                            vm,
+                                            situation.currentNode(vm).orElseThrow(),
+                                            Hold.Strength.KEEP_NODE,
+                                            new HoldReason.AwaitsJob(job))));
+        return holds;
+    }
+}
