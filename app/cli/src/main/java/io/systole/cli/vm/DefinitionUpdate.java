@@ -119,8 +119,10 @@ final class DefinitionUpdate {
                                                 .toList())
                                 .withOutdatedDisks(stillOutdated(it, definition, acceptsOutdated));
         notes.put(vm.id(), change);
+        boolean hasOwnDefinition = takeover.isDefinedElsewhere(vm.id());
         boolean isChanged =
-                planned.isWritten()
+                hasOwnDefinition
+                        || planned.isWritten()
                         || !change.apply(vm.notes()).equals(vm.notes())
                         || !definition.stateCopy().equals(formerCopy);
         if (isChanged) takeover.removeOwnDefinition(definition);

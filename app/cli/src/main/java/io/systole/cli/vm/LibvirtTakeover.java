@@ -8,6 +8,7 @@ import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Verb;
 import io.systole.control.definition.HostUse;
 import io.systole.control.definition.StateCopy;
+import io.systole.control.report.VmFinding;
 import io.systole.control.vm.StorageResources;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
 /// storage ([StateCopy]). It also removes libvirt's own (persistent) definitions, so that `virsh edit` and `--persistent` fail
 /// instead of having no effect.
 final class LibvirtTakeover {
+    static final String OWN_DEFINITION_RISK =
+            "Once the VM has moved, a backup tool on its former host takes it for shut off.";
+
     /// @param home  the host that runs the domain, or else the host to query about its files
     /// @param guest the XML of the running guest, if any
     record Domain(
@@ -179,6 +183,25 @@ final class LibvirtTakeover {
                                 .anyMatch(it -> it.role() == HostUse.Role.TPM_STATE);
         if (definition.kind() == Definition.Kind.LIBVIRT && !hasUnsavedTpm)
             removals.add(new Call(Verb.UNDEFINE, definition.name()));
+        if (hasUnsavedTpm)
+            remarks.add(
+                    "Warning: libvirt keeps its own definition of %s, because its TPM has no copy. %s"
+                            .formatted(definition.name(), OWN_DEFINITION_RISK));
+    }
+
+    /// Returns whether a host on which the VM does not run has reported a definition in libvirt, and notes its removal.
+    boolean isDefinedElsewhere(String vm) {
+        List<NodeName> others =
+                hosts.cluster.snapshot().reports().prechecks().findings().stream()
+                        .filter(it -> it.kind() == VmFinding.Kind.OWN_DEFINITION)
+                        .filter(it -> it.resource().equals(vm))
+                        .flatMap(it -> it.host().stream())
+                        .toList();
+        if (!others.isEmpty())
+            remarks.add(
+                    "libvirt's own definition of %s is removed on %s, unless it has snapshots or a saved image there."
+                            .formatted(vm, NameList.and(others)));
+        return !others.isEmpty();
     }
 
     List<String> remarks() {

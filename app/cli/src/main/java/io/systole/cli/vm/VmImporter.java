@@ -105,6 +105,14 @@ final class VmImporter {
                         remarks.add(
                                 "Warning: libvirt refuses to migrate %1$s while it has snapshots. On %2$s, see: virsh snapshot-list %1$s"
                                         .formatted(domain, it.host())));
+        domains.about(domain, Fact.SNAPSHOTS)
+                .forEach(it ->
+                        remarks.add(
+                                "Warning: libvirt on %s keeps its own definition of %s, for its snapshots. %s"
+                                        .formatted(
+                                                it.host(),
+                                                domain,
+                                                LibvirtTakeover.OWN_DEFINITION_RISK)));
         domains.about(domain, Fact.AUTOSTART)
                 .forEach(it -> {
                     remarks.add(

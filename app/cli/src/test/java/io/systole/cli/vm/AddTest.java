@@ -76,6 +76,12 @@ class AddTest {
     }
 
     @Test
+    void aPlanSaysWhenLibvirtKeepsItsOwnDefinition() {
+        vms.hosts.facts.add("kvm2:SNAPSHOTS:db");
+        vms.expectRefusal("add db --plan", 10, "libvirt on kvm2 keeps its own definition of db");
+    }
+
+    @Test
     void aPlanChangesNothing() {
         vms.expectRefusal(
                 "add db --plan",

@@ -81,6 +81,12 @@ final class HostPrechecker {
         String id = vm.resource();
         String domain = LocalDefinitions.domain(vm, copy.get());
         var results = new ArrayList<>(copy.get().check().run(vm, files));
+        String own = root.resolve("etc/libvirt/qemu").resolve(domain + ".xml").toString();
+        if (!isRunning
+                && !vm.isXen()
+                && !vm.definition().equals(Optional.of(own))
+                && definitions.read(own, Definition.Kind.LIBVIRT).isPresent())
+            results.add(new Found(id, Kind.OWN_DEFINITION, ""));
         Path autostart =
                 vm.isXen()
                         ? xenAutostarts.get(domain)

@@ -151,15 +151,15 @@ REDEFINE() {
     cat >"$work/domain.xml" && libvirt define "$work/domain.xml"
 }
 
-# libvirt would forget the snapshots and checkpoints of a transient domain when that stops.
+# libvirt would forget the snapshots of a transient domain when that stops. Checkpoints don't outlast a migration anyway.
 UNDEFINE() {
     keep_own "$1" || return 0
     defined=$(libvirt list --name --all --persistent) || return 1
     # After a pivot libvirt writes the file of a domain that was undefined while it ran, and would load it at its next start.
     if ! printf '%s\n' "$defined" | has_line "$1"; then rm -f -- "$own/$1.xml" && return; fi
-    [ -z "$(libvirt snapshot-list --name --domain "$1" 2>/dev/null)$(libvirt checkpoint-list --name --domain "$1" 2>/dev/null)" ] || return 0
+    [ -z "$(libvirt snapshot-list --name --domain "$1" 2>/dev/null)" ] || return 0
     libvirt list --name --all --with-managed-save | has_line "$1" && return 0
-    case $uri in qemu*) libvirt undefine --keep-nvram --domain "$1" ;; *) libvirt undefine --domain "$1" ;; esac || [ ! -e "$own/$1.xml" ]
+    case $uri in qemu*) libvirt undefine --keep-nvram --checkpoints-metadata --domain "$1" ;; *) libvirt undefine --domain "$1" ;; esac || [ ! -e "$own/$1.xml" ]
 }
 
 # The subject is a libvirt domain, or a file in /etc/xen/auto.
