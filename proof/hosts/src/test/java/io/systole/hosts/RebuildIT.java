@@ -18,11 +18,9 @@ import io.systole.hosts.domain.WritingGuest;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.machine.Systemd;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -149,16 +147,7 @@ class RebuildIT {
         host.boot();
     }
 
-    /// Returns the manual's block of shell commands that begins with these words.
-    private static String fromManual(String beginning) throws IOException {
-        String page =
-                Files.readString(
-                        Path.of(System.getProperty("systole.home"), "docs/operate/backup.md"));
-        return Pattern.compile("(?s)```sh\\s+(%s.*?)```".formatted(Pattern.quote(beginning)))
-                .matcher(page)
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+    private static String fromManual(String beginning) {
+        return ManualPage.block("operate/backup.md", beginning);
     }
 }

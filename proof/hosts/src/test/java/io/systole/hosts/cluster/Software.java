@@ -25,6 +25,7 @@ public enum Software {
     SYSTEMD("systemctl systemd-socket-activate", "systemd"),
     CURL("curl", "curl"),
     GIT("git", "git"),
+    BACKUPS("virtnbdbackup virtnbdrestore mke2fs debugfs e2fsck", "virtnbdbackup e2fsprogs"),
     DPKG("dpkg", "dpkg"),
     RPM("rpm rpmbuild", "rpm"),
     PROCESSOR_EMULATOR("qemu-x86_64", "qemu-user");

@@ -20,6 +20,8 @@
  * With WRITER it counts the ticks on the disk, too, and goes on from there after a boot. It tells a tick only when the disk has
  * acknowledged the write and a flush. So a tick that is told twice is a lost write.
  *
+ * SECTOR is where it counts, on the first track. On a disk with a file system that is the beginning of a file.
+ *
  * With VARIABLES each boot leaves a mark in the flash chip of the UEFI variables: a B, at 4096 plus the number of the boot.
  *
  * `make-guest` compiles it.
@@ -31,10 +33,10 @@ __asm__("ljmp $0, $start\n"
 
 enum { SERIAL_PORT = 0x3f8, SERIAL_STATUS = 0x3fd, READY_TO_SEND = 0x20, READ = 0x0201, WRITE = 0x0301 };
 
-static unsigned *const boots = (unsigned *)0x8000; /* the second sector of the disk, once it is read */
+static unsigned *const boots = (unsigned *)0x8000; /* the disk's sector number SECTOR, once it is read */
 
 static void disk(int what) {
-    __asm__ volatile("int $0x13" : "+a"(what) : "b"(boots), "c"(2), "d"(0x80) : "memory", "cc");
+    __asm__ volatile("int $0x13" : "+a"(what) : "b"(boots), "c"(SECTOR + 1), "d"(0x80) : "memory", "cc");
 }
 
 #ifdef WRITER
@@ -45,7 +47,7 @@ static void store(unsigned tick) {
     boots[1] = tick;
     do {
         unsigned short result = WRITE;
-        __asm__ volatile("int $0x13" : "+a"(result) : "b"(boots), "c"(2), "d"(0x80) : "memory", "cc");
+        __asm__ volatile("int $0x13" : "+a"(result) : "b"(boots), "c"(SECTOR + 1), "d"(0x80) : "memory", "cc");
         __asm__ volatile("outb %b0, %w1" ::"a"(FLUSH_CACHE), "d"(DISK_COMMAND)); /* the BIOS has no call for it */
         do __asm__ volatile("inb %w1, %0" : "=a"(status) : "d"(DISK_COMMAND));
         while (status & DISK_BUSY);
