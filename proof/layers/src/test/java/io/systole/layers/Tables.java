@@ -146,7 +146,8 @@ final class Tables {
                             facts    | tools xen
                             definition| tools
                             migration| tools xen facts definition
-                            helper   | tools definition
+                            state    | tools
+                            helper   | tools definition state
                             live     | libqb wire tools watch migration xen definition
                             journal  | watch
                             """),

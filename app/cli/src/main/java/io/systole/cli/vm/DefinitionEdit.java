@@ -6,6 +6,9 @@ import io.systole.control.definition.DeviceChange;
 import io.systole.control.definition.DomainComparison;
 import io.systole.control.definition.DomainEditor;
 import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.definition.HostUse;
+import io.systole.control.definition.StateCopy;
+import io.systole.control.definition.StateFormat;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.DefinitionNotes.PendingEdit;
 import io.systole.control.history.FollowedDisks;
@@ -141,6 +144,32 @@ final class DefinitionEdit {
                                         .formatted(vm.id(), it.describe()))
                         .toList();
         return new Change(adopted, waiting, !waiting.isEmpty(), remarks);
+    }
+
+    /// Refuses another firmware or TPM version, with which the guest would not boot from its saved state.
+    ///
+    /// @param resets the saved files that the operator gives up
+    void checkStateFormats(Definition definition, List<HostUse.Role> resets) {
+        Optional<StateCopy> copy = former.flatMap(Definition::stateCopy);
+        if (copy.isEmpty()) return;
+        for (HostUse file : former.orElseThrow().stateFiles()) {
+            if (!copy.get().includes(file)
+                    || resets.contains(file.role())
+                    || definition.stateFiles().stream().noneMatch(it -> it.role() == file.role()))
+                continue;
+            var saved = StateFormat.of(former.get(), file.role());
+            var wanted = StateFormat.of(definition, file.role());
+            boolean mayFit = !saved.conflictsWith(wanted);
+            if (mayFit && (isForced || !saved.mayNotFit(wanted))) continue;
+            throw ConfiguredVm.refusal(
+                    "%s has %s, but the new definition needs %s, and libvirt converts nothing. To give the saved state up, stop the VM and add --reset-%s.%s"
+                            .formatted(
+                                    vm.id(),
+                                    saved.describe(),
+                                    wanted.describe(),
+                                    StateOptions.word(file.role()),
+                                    mayFit ? " If the new firmware accepts it, add --force." : ""));
+        }
     }
 
     EditVm request(Change change, StorageLocator storage, DefinitionUpdate update, String origin) {

@@ -49,12 +49,12 @@ final class DefinitionUpdate {
             TargetHosts hosts,
             DefinitionCopies copies,
             StorageLocator storage,
-            Optional<String> stateDirectory) {
+            StateOptions state) {
         this.hosts = hosts;
         this.copies = copies;
         this.storage = storage;
         this.cluster = hosts.cluster.snapshot();
-        this.takeover = new LibvirtTakeover(hosts, storage, stateDirectory);
+        this.takeover = new LibvirtTakeover(hosts, storage, state);
     }
 
     /// @param origin          where the text comes from, as the plan shows it
@@ -81,7 +81,8 @@ final class DefinitionUpdate {
         }
         Optional<StateCopy> formerCopy = former.flatMap(Definition::stateCopy);
         Optional<Definition> guest =
-                wanted.stateFiles().isEmpty() || formerCopy.isPresent()
+                wanted.stateFiles().isEmpty()
+                                || formerCopy.filter(it -> !it.uuid().isEmpty()).isPresent()
                         ? Optional.empty()
                         : vm.dump(hosts, Verb.DUMP_LIVE, wanted.name());
         var prepared =
@@ -124,7 +125,8 @@ final class DefinitionUpdate {
                 hasOwnDefinition
                         || planned.isWritten()
                         || !change.apply(vm.notes()).equals(vm.notes())
-                        || !definition.stateCopy().equals(formerCopy);
+                        || !definition.stateCopy().equals(formerCopy)
+                        || prepared.changesState();
         if (isChanged) takeover.removeOwnDefinition(definition);
         List<String> needs =
                 definition

@@ -14,6 +14,7 @@ import io.systole.control.definition.Definition;
 import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.definition.HostUse;
 import io.systole.control.definition.ParseResult;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.PrecheckPolicy;
@@ -50,8 +51,17 @@ final class EditCommand extends ClusterCommand {
                     .text("HOST", "Start from the copy on this host (default: the newest).");
     private final Flag force =
             options.named("--force")
-                    .flag("Accept a disk that seems to be local, missing or outdated.");
+                    .flag(
+                            "Accept a disk that seems to be local, missing or outdated, and another firmware for the saved UEFI variables.");
     private final Value<Path> stateDirectory = LibvirtTakeover.option(options);
+    private final Flag resetTpm =
+            options.named("--reset-tpm")
+                    .flag(
+                            "Give up the TPM state of a stopped VM. It gets a new TPM, without its keys.");
+    private final Flag resetNvram =
+            options.named("--reset-nvram")
+                    .flag(
+                            "Give up the UEFI variables of a stopped VM. It gets the firmware's defaults.");
     private final ChangeOptions change = new ChangeOptions(options);
 
     EditCommand(ClusterAccess access, TextEditor editor) {
@@ -74,6 +84,8 @@ final class EditCommand extends ClusterCommand {
         if (fromGuest.isGiven() && (sync.isGiven() || file.given().isPresent()))
             throw new Failure(
                     Failure.USAGE, "--from-guest can't be combined with --file or --sync.");
+        if (!state().resets().isEmpty() && names.given().size() != 1)
+            throw new Failure(Failure.USAGE, "Name the one VM whose state is to be reset.");
         var hosts = TargetHosts.of(this);
         List<Guest> guests = PrecheckPolicy.defined(hosts.cluster.snapshot(), hosts.here);
         names.given()
@@ -146,6 +158,13 @@ final class EditCommand extends ClusterCommand {
         return stateDirectory.given().map(it -> it.toAbsolutePath().normalize().toString());
     }
 
+    private StateOptions state() {
+        var resets = new ArrayList<HostUse.Role>();
+        if (resetTpm.isGiven()) resets.add(HostUse.Role.TPM_STATE);
+        if (resetNvram.isGiven()) resets.add(HostUse.Role.NVRAM);
+        return new StateOptions(stateDirectory(), resets, fromGuest.isGiven());
+    }
+
     private int sync(TargetHosts hosts, List<ConfiguredVm> vms, DefinitionCopies copies)
             throws InterruptedException {
         var chosen = new LinkedHashMap<ConfiguredVm, CopyChoice.Chosen>();
@@ -172,7 +191,7 @@ final class EditCommand extends ClusterCommand {
                         definitions.values().stream()
                                 .filter(it -> !it.stateFiles().isEmpty())
                                 .flatMap(it -> LibvirtTakeover.sources(it, stateDirectory())));
-        var update = new DefinitionUpdate(hosts, copies, storage, stateDirectory());
+        var update = new DefinitionUpdate(hosts, copies, storage, state());
         var differing = new ArrayList<String>();
         var needs = new LinkedHashMap<String, List<String>>();
         definitions.forEach((vm, definition) -> {
@@ -276,10 +295,11 @@ final class EditCommand extends ClusterCommand {
             DefinitionCopies copies,
             String origin)
             throws InterruptedException {
+        edit.checkStateFormats(wanted.definition(), state().resets());
         var storage =
                 new StorageLocator(
                         hosts, LibvirtTakeover.sources(wanted.definition(), stateDirectory()));
-        var update = new DefinitionUpdate(hosts, copies, storage, stateDirectory());
+        var update = new DefinitionUpdate(hosts, copies, storage, state());
         return run(hosts, edit.request(wanted, storage, update, origin), update);
     }
 

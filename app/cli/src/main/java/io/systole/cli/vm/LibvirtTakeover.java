@@ -39,23 +39,28 @@ final class LibvirtTakeover {
             Optional<Definition> guest) {}
 
     /// @param obstacle why the TPM state or UEFI variables can't be kept safe, as a sentence
-    record Prepared(Definition definition, Optional<String> obstacle) {}
+    /// @param changesState whether the copies are written or given up
+    record Prepared(Definition definition, Optional<String> obstacle, boolean changesState) {}
 
     private record Step(NodeName host, Call call) {}
 
     private final TargetHosts hosts;
     private final StorageLocator storage;
+    private final StateOptions options;
     private final Optional<String> directory;
+    private final StateTrials trials;
     private final List<Step> saves = new ArrayList<>();
     private final List<Call> redefinitions = new ArrayList<>();
     private final List<Call> removals = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
+    private boolean needsHook;
 
-    /// @param directory the directory for the state copies, if the operator has chosen one
-    LibvirtTakeover(TargetHosts hosts, StorageLocator storage, Optional<String> directory) {
+    LibvirtTakeover(TargetHosts hosts, StorageLocator storage, StateOptions options) {
         this.hosts = hosts;
         this.storage = storage;
-        this.directory = directory;
+        this.options = options;
+        this.directory = options.directory();
+        this.trials = new StateTrials(hosts);
     }
 
     static Value<Path> option(Options options) {
@@ -79,53 +84,127 @@ final class LibvirtTakeover {
     /// @param former the state copy that the cluster's current definition names
     Prepared prepare(Domain domain, Optional<StateCopy> former) {
         Definition definition = domain.definition();
-        StorageResources.OnHost places = storage.on(domain.home());
-        // libvirt may have chosen another path than the usual one.
-        List<HostUse> files =
-                Stream.concat(
-                                definition.stateFiles().stream(),
-                                domain.guest().stream().flatMap(it -> it.stateFiles().stream()))
-                        .toList();
-        List<HostUse> unsafe =
-                files.stream()
-                        .filter(it ->
-                                it.role() == HostUse.Role.TPM_STATE
-                                        || places.isLocal(it, definition))
-                        .toList();
-        if (unsafe.isEmpty()) return new Prepared(definition, Optional.empty());
+        List<HostUse> unsafe = unsafeFiles(domain);
+        if (!options.resets().isEmpty()) requireResettable(domain, former);
+        if (unsafe.isEmpty()) return new Prepared(definition, Optional.empty(), false);
+        Definition identified =
+                DomainEditor.withUuid(
+                        domain.guest()
+                                .map(it -> DomainEditor.withFirmwareOf(definition, it))
+                                .orElse(definition),
+                        domain.guest()
+                                .map(Definition::uuid)
+                                .orElseGet(() -> UUID.randomUUID().toString()));
         Optional<StateCopy> copy =
                 directory
                         .or(() -> former.or(definition::stateCopy).map(StateCopy::directory))
-                        .or(() -> besideDisk(definition, places))
+                        .or(() -> besideDisk(definition, storage.on(domain.home())))
                         .map(it ->
                                 new StateCopy(
                                         it,
                                         unsafe.stream()
-                                                .anyMatch(file ->
-                                                        file.role() == HostUse.Role.NVRAM)));
-        if (copy.isPresent() && copy.equals(former))
-            return new Prepared(DomainEditor.keepingState(definition, copy), Optional.empty());
+                                                .anyMatch(
+                                                        file -> file.role() == HostUse.Role.NVRAM),
+                                        identified.uuid()));
+        if (copy.isPresent() && former.filter(copy.get()::hasSameFiles).isPresent())
+            // Only for a running guest is it certain that an earlier release has made the copies.
+            return keep(domain, identified, domain.isRunning() ? copy : former, unsafe);
         Optional<String> obstacle =
-                obstacle(domain, copy, former)
-                        .map(it ->
-                                "The %s of %s can't be kept safe: %s"
-                                        .formatted(HostUse.describeState(unsafe), domain.vm(), it));
+                obstacle(domain, copy, former).map(it -> unsafe(domain, unsafe, it));
         Definition kept =
-                DomainEditor.keepingState(
-                        obstacle.isPresent()
-                                ? definition
-                                : DomainEditor.withUuid(
-                                        definition,
-                                        domain.guest()
-                                                .map(Definition::uuid)
-                                                .orElseGet(() -> UUID.randomUUID().toString())),
-                        obstacle.isPresent() ? former : copy);
+                obstacle.isPresent()
+                        ? DomainEditor.keepingState(definition, former)
+                        : DomainEditor.keepingState(identified, copy);
         // The resource agent removes libvirt's own definition before a start. That deletes the TPM
         // state, unless libvirt's definition marks the TPM as persistent.
         if (!definition.isTpmKept() || obstacle.isEmpty())
             redefinitions.add(new Call(Verb.REDEFINE, kept.name(), kept.text()));
         if (obstacle.isEmpty()) save(domain, kept, unsafe);
-        return new Prepared(kept, obstacle);
+        return new Prepared(kept, obstacle, reset(domain, kept) || obstacle.isEmpty());
+    }
+
+    /// Returns the state files that a stop or a start on another host would lose.
+    private List<HostUse> unsafeFiles(Domain domain) {
+        Definition definition = domain.definition();
+        if (!definition.hypervisor().startsWith("qemu")) return List.of();
+        // libvirt may have chosen another path than the usual one.
+        return Stream.concat(Stream.of(definition), domain.guest().stream())
+                .flatMap(it -> it.stateFiles().stream())
+                .filter(it -> !it.source().startsWith("/dev/"))
+                .filter(it ->
+                        it.role() == HostUse.Role.TPM_STATE
+                                || storage.on(domain.home()).isLocal(it, definition))
+                .toList();
+    }
+
+    private static String unsafe(Domain domain, List<HostUse> files, String cause) {
+        return "The %s of %s can't be kept safe: %s"
+                .formatted(HostUse.describeState(files), domain.vm(), cause);
+    }
+
+    /// Prepares a VM that has its copies already. A host that lacks the hook tries it again.
+    private Prepared keep(
+            Domain domain, Definition definition, Optional<StateCopy> copy, List<HostUse> files) {
+        Definition kept = DomainEditor.keepingState(definition, copy);
+        boolean takesGuest = options.takesGuest() && wasStartedWithoutState(domain);
+        if (takesGuest) {
+            saves.add(new Step(domain.home(), new Call(Verb.SAVE_STATE, domain.vm(), kept.text())));
+            remarks.add(
+                    "The copy of the %s of %s is replaced by what the running guest has. The former one stays beside it as *.kept."
+                            .formatted(HostUse.describeState(files), domain.vm()));
+        }
+        boolean lacksHook =
+                hosts.online().stream()
+                        .anyMatch(it -> !storage.on(it).locate(StateCopy.HOOK).exists());
+        Optional<String> obstacle = lacksHook ? trials.hookObstacle() : Optional.empty();
+        return new Prepared(
+                kept,
+                obstacle.map(it -> unsafe(domain, files, it)),
+                reset(domain, kept) || takesGuest);
+    }
+
+    private boolean wasStartedWithoutState(Domain domain) {
+        return hosts.cluster.snapshot().reports().prechecks().findings().stream()
+                .anyMatch(it ->
+                        it.resource().equals(domain.vm())
+                                && it.kind() == VmFinding.Kind.STATE_NOT_RESTORED);
+    }
+
+    private static void requireResettable(Domain domain, Optional<StateCopy> former) {
+        if (former.isEmpty())
+            throw ConfiguredVm.refusal(
+                    "Systole keeps no TPM state or UEFI variables of %s.".formatted(domain.vm()));
+        if (domain.isRunning())
+            throw ConfiguredVm.refusal(
+                    "The state of a running guest can't be reset. Stop it first: systole stop "
+                            + domain.vm());
+    }
+
+    /// Plans the resets that the operator has asked for, and returns whether there are any.
+    private boolean reset(Domain domain, Definition kept) {
+        for (HostUse.Role role : options.resets()) {
+            String place = kept.stateCopy().orElseThrow().directory();
+            String name = StateOptions.word(role);
+            saves.add(
+                    new Step(
+                            usersOf(place, domain).getFirst(),
+                            new Call(Verb.RESET_STATE, name, kept.text())));
+            remarks.add(
+                    "Warning: %s loses its %s, and gets new %s at its next start. The present copy stays as %s/%s/%s.before-reset."
+                            .formatted(
+                                    domain.vm(),
+                                    role == HostUse.Role.NVRAM ? "UEFI variables" : "TPM state",
+                                    role == HostUse.Role.NVRAM ? "ones" : "keys",
+                                    place,
+                                    kept.uuid(),
+                                    name));
+        }
+        return !options.resets().isEmpty();
+    }
+
+    /// Returns the hosts that can use a state directory now, the VM's own first.
+    private List<NodeName> usersOf(String place, Domain domain) {
+        return storage.hostsWithAccess(StorageResources.directory(place), domain.home());
     }
 
     private static Optional<String> besideDisk(
@@ -147,28 +226,24 @@ final class LibvirtTakeover {
         if (!domain.isRunning()
                 && former.filter(it -> !it.directory().equals(copy.get().directory())).isPresent())
             return Optional.of("the directory can be changed only while the VM runs.");
-        List<NodeName> lacking =
-                hosts.online().stream()
-                        .filter(it -> !storage.on(it).locate(StateCopy.HOOK).exists())
-                        .toList();
-        return lacking.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "%s is missing on %s. Install this version of Systole's package there."
-                                .formatted(StateCopy.HOOK, NameList.and(lacking)));
+        String place = copy.get().directory();
+        return trials.directoryObstacle(place, usersOf(place, domain)).or(trials::hookObstacle);
     }
 
     /// Plans the saving of the state. For a stopped guest, the host on which it ran last has the newest files.
     private void save(Domain domain, Definition kept, List<HostUse> files) {
         String place = kept.stateCopy().orElseThrow().directory();
-        for (NodeName host :
-                domain.isRunning()
-                        ? List.of(domain.home())
-                        : storage.hostsWithAccess(StorageResources.directory(place), domain.home()))
+        needsHook = true;
+        for (NodeName host : domain.isRunning() ? List.of(domain.home()) : usersOf(place, domain))
             saves.add(new Step(host, new Call(Verb.SAVE_STATE, domain.vm(), kept.text())));
         remarks.add(
                 "libvirt keeps the %s of %s local to one host. Systole keeps a copy in %s, and restores it before each start."
                         .formatted(HostUse.describeState(files), domain.vm(), place));
+        if (files.stream()
+                .anyMatch(it -> storage.on(domain.home()).locate(it.source()).isSharedFileSystem()))
+            remarks.add(
+                    "The TPM state of %s is on shared storage itself, so its copy is restored only if that file is missing."
+                            .formatted(domain.vm()));
         if (!domain.isRunning() && !hosts.unreachable().isEmpty())
             remarks.add(
                     "Warning: if %s last ran on %s (no answer), its latest state is there, and is not used."
@@ -210,21 +285,21 @@ final class LibvirtTakeover {
 
     /// Saves the state. Call it before any host has the new definitions.
     void saveState(String remedy) {
-        if (!saves.isEmpty())
-            hosts.change(everywhere(List.of(new Call(Verb.ACTIVATE_HOOK, ""))), remedy);
+        if (needsHook)
+            hosts.change(on(hosts.online(), List.of(new Call(Verb.INSTALL_HOOK, ""))), remedy);
         for (Step it : saves) hosts.change(Map.of(it.host(), List.of(it.call())), remedy);
-        hosts.change(everywhere(redefinitions), remedy);
+        hosts.change(on(hosts.answering(), redefinitions), remedy);
     }
 
     /// Removes libvirt's own definitions. Call it only when the cluster has the new definitions: until then, a repeated command
     /// must still find the domains in libvirt.
     void finish(String remedy) {
-        hosts.change(everywhere(removals), remedy);
+        hosts.change(on(hosts.answering(), removals), remedy);
     }
 
-    private Map<NodeName, List<Call>> everywhere(List<Call> calls) {
+    private static Map<NodeName, List<Call>> on(List<NodeName> hosts, List<Call> calls) {
         var all = new LinkedHashMap<NodeName, List<Call>>();
-        hosts.answering().forEach(it -> all.put(it, calls));
+        hosts.forEach(it -> all.put(it, calls));
         return all;
     }
 }

@@ -125,6 +125,18 @@ final class TargetHosts {
         return reply;
     }
 
+    /// Like [#attempt(NodeName, Call)], for several hosts at once.
+    Map<NodeName, Reply> attempt(List<NodeName> hosts, Call call) {
+        var replies = new LinkedHashMap<NodeName, Reply>();
+        inParallel(hosts, _ -> List.of(call))
+                .forEach((host, all) -> {
+                    if (all.getFirst().outcome() == Outcome.UNREACHABLE)
+                        throw failure(host, call, all.getFirst(), UNCHANGED);
+                    replies.put(host, all.getFirst());
+                });
+        return replies;
+    }
+
     /// Sends the calls and returns the replies by host and call. Each reply is `OK` or `ABSENT`; an error throws a [Failure].
     Map<NodeName, Map<Call, Reply>> read(
             List<NodeName> hosts, Function<NodeName, List<Call>> calls) {
@@ -188,7 +200,9 @@ final class TargetHosts {
                     case CHECK -> call.subject() + " can't be checked";
                     case WRITE -> call.subject() + " can't be written";
                     case SAVE_STATE -> "The state of %s can't be saved".formatted(call.subject());
-                    case ACTIVATE_HOOK -> "libvirt's hook can't be activated";
+                    case RESET_STATE -> "The saved %s can't be given up".formatted(call.subject());
+                    case TRY_STATE_DIRECTORY -> call.subject() + " can't be used";
+                    case TRY_HOOK, INSTALL_HOOK -> "libvirt's hook can't be installed";
                     case REDEFINE, UNDEFINE ->
                             "libvirt's own definition of %s can't be replaced"
                                     .formatted(call.subject());

@@ -229,7 +229,8 @@ final class VmImporter {
         for (Candidate vm : candidates)
             keepers.put(path(vm, storage), storage.fileHosts(path(vm, storage), vm.home()));
         var copies = new DefinitionCopies(hosts, keepers);
-        var takeover = new LibvirtTakeover(hosts, storage, choices.stateDirectory());
+        var takeover =
+                new LibvirtTakeover(hosts, storage, StateOptions.in(choices.stateDirectory()));
         List<NewVm> vms =
                 candidates.stream()
                         .map(it -> plan(it, path(it, storage), storage, takeover, copies))

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DomainHosts;
+import io.systole.control.definition.StateCopy;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -36,6 +37,15 @@ public final class FakeHosts implements DomainHosts {
 
     /// Of the domains, as `HOST:FACT:DOMAIN`.
     final Set<String> facts = new TreeSet<>();
+
+    /// `tpm` or `nvram` for each saved file that was given up.
+    final List<String> resets = new ArrayList<>();
+
+    /// The hosts whose policy forbids libvirt's hook.
+    final Set<String> refusingHook = new TreeSet<>();
+
+    /// What the trial of a state directory gives, on the hosts where root is not root there.
+    final Map<String, Reply> stateDirectories = new TreeMap<>();
 
     final Set<String> unreachable = new TreeSet<>();
     final Set<String> readOnly = new TreeSet<>();
@@ -85,7 +95,19 @@ public final class FakeHosts implements DomainHosts {
                                             versions.getOrDefault(key, ""),
                                             files.get(key)))
                             : new Reply(Outcome.ABSENT, "");
-            case ACTIVATE_HOOK -> ok("");
+            case TRY_HOOK, INSTALL_HOOK -> {
+                if (refusingHook.contains(host.value()))
+                    yield new Reply(
+                            Outcome.FAILED, "libvirt may not run the hook: exit status 126");
+                if (call.verb() == Verb.INSTALL_HOOK) files.put(host + ":" + StateCopy.HOOK, "");
+                yield ok("");
+            }
+            case TRY_STATE_DIRECTORY -> stateDirectories.getOrDefault(host.value(), ok("root\n"));
+            case RESET_STATE -> {
+                beforeChange.run();
+                resets.add(call.subject());
+                yield ok("");
+            }
             case SAVE_STATE -> {
                 beforeChange.run();
                 savedStates.add(key);

@@ -8,13 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.Output;
+import io.systole.control.definition.DomainHosts.Outcome;
+import io.systole.control.definition.DomainHosts.Reply;
 import io.systole.control.definition.StateCopy;
 import io.systole.control.report.VmFinding;
 import io.systole.control.report.VmFinding.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// TPM state, UEFI variables and the other things that a stop may lose.
 class GuestStateTest {
@@ -69,13 +75,96 @@ class GuestStateTest {
                 "add db --state-directory /srv/vms/state --plan",
                 10,
                 "db starts after store-clone");
-        vms.hosts.files.remove("kvm3:" + StateCopy.HOOK);
-        vms.expectRefusal("add db --state-directory /srv/vms/state", 12, "is missing on kvm3");
+        vms.hosts.refusingHook.add("kvm3");
+        vms.expectRefusal(
+                "add db --state-directory /srv/vms/state", 12, "hook fails on kvm3", "AppArmor");
         vms.expect("add db --force", 0, "Warning: The TPM state");
         assertEquals(
                 Set.of(),
                 vms.hosts.undefined,
                 "libvirt would delete the TPM of a transient domain");
+    }
+
+    @Test
+    void eachHostTriesTheStateDirectoryBeforeThePlan() {
+        var vms = withLooseUefiGuest();
+        vms.hosts.stateDirectories.put("kvm1", new Reply(Outcome.FAILED, "root has no access"));
+        vms.expectRefusal("add db --plan", 12, "can't be used on kvm1 (root has no access)");
+        vms.hosts.stateDirectories.put("kvm1", new Reply(Outcome.OK, "nobody\n"));
+        vms.expectRefusal("add db --plan", 12, "root on kvm2 and kvm3, but to nobody on kvm1");
+    }
+
+    @Test
+    void onlyAVmWithStateBringsTheHook() {
+        var plain = new VmCluster().withLooseDb();
+        plain.expect("add db", 0);
+        assertEquals(List.of(), hooks(plain));
+        var uefi = withLooseUefiGuest();
+        uefi.expect("add db --plan", 10);
+        assertEquals(List.of(), hooks(uefi));
+        uefi.expect("add db", 0);
+        assertEquals(HOSTS, hooks(uefi));
+    }
+
+    private static List<String> hooks(VmCluster vms) {
+        return HOSTS.stream()
+                .filter(it -> vms.hosts.files.containsKey(it + ":" + StateCopy.HOOK))
+                .toList();
+    }
+
+    private static VmCluster withChosenFirmware() {
+        var vms = withLooseUefiGuest();
+        vms.hosts.guests.put(
+                "kvm2:db",
+                uefi("/srv/vms/db")
+                        .replace(
+                                "<os firmware='efi'/>",
+                                "<uuid>4711</uuid><os><loader type='pflash'>/CODE_2M.fd</loader><nvram template='/VARS_2M.fd'>/var/db.fd</nvram></os><features><smm state='on'/></features>"));
+        for (String host : HOSTS)
+            for (String code : List.of("/CODE_2M.fd", "/CODE_4M.fd"))
+                vms.hosts.files.put(host + ":" + code, "");
+        vms.expect("add db", 0);
+        return vms;
+    }
+
+    @Test
+    void theFirmwareThatLibvirtHasChosenIsKept() {
+        String written = withChosenFirmware().hosts.files.getOrDefault("kvm1:" + DB, "");
+        assertTrue(
+                written.contains("/CODE_2M.fd</loader>")
+                        && written.contains("<smm ")
+                        && !written.contains("firmware="),
+                written);
+    }
+
+    @Test
+    void anotherFirmwareOrTpmVersionNeedsAReset(@TempDir Path directory) throws IOException {
+        var vms = withChosenFirmware();
+        String defined = vms.hosts.files.getOrDefault("kvm1:" + DB, "");
+        Path file = directory.resolve("db.xml");
+        String edit = "edit db --file " + file;
+        Files.writeString(
+                file, defined.replace("type='emulator'", "type='emulator' version='1.2'"));
+        vms.expectRefusal(edit + " --force", 12, "has TPM 2.0", "needs TPM 1.2", "--reset-tpm");
+        Files.writeString(file, defined.replace("_2M", "_4M"));
+        vms.expectRefusal(edit, 12, "--reset-nvram", "--force");
+        vms.expectRefusal(edit + " --reset-nvram", 12, "systole stop db");
+        vms.expect("stop db --yes", 0);
+        vms.expect(edit + " --reset-nvram", 0, "db loses its UEFI variables");
+        assertEquals(List.of("nvram"), vms.hosts.resets);
+        vms.expect("edit db --sync --reset-tpm", 0, "db loses its TPM state");
+        assertEquals(List.of("nvram", "tpm"), vms.hosts.resets);
+    }
+
+    @Test
+    void onlyFromGuestReplacesTheCopyByAStateThatWasNotRestored() {
+        var vms = withChosenFirmware();
+        vms.report(Kind.STATE_NOT_RESTORED, "");
+        vms.hosts.savedStates.clear();
+        vms.expect("edit db --sync", 0);
+        assertEquals(List.of(), vms.hosts.savedStates);
+        vms.expect("edit db --from-guest", 0, "is replaced by what the running guest has");
+        assertEquals(List.of("kvm2:db"), vms.hosts.savedStates);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.systole.cli.vm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
@@ -22,12 +23,19 @@ import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.VmFinding;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.definition.PrecheckFormat;
+import io.systole.pacemaker.state.StateKeeper;
+import io.systole.pacemaker.tools.MountGuard;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /// What earlier releases have stored or reported about a VM's definition and state is still understood.
 class PromisedDefinitionsTest {
@@ -52,17 +60,24 @@ class PromisedDefinitionsTest {
     }
 
     @Test
-    void theStateOfAGuestIsFoundWhereItWasSaved() throws IOException {
-        var domain = (Definition) Definition.parse(Definition.Kind.LIBVIRT, stored("db.xml"));
+    @EnabledOnOs(OS.LINUX)
+    void theStateOfAGuestIsFoundWhereItWasSaved(@TempDir Path root) throws IOException {
+        String text = stored("db.xml").replace("/srv/systole-state", root + "/systole-state");
+        var domain = (Definition) Definition.parse(Definition.Kind.LIBVIRT, text);
         StateCopy copy = domain.stateCopy().orElseThrow();
-        String directory = "/srv/systole-state/0b7d1c52-6f0e-4c8a-9d55-3e1f2a4b5c6d/";
-        assertEquals(
-                List.of(directory + "nvram", directory + "tpm"),
-                domain.stateFiles().stream()
-                        .filter(copy::includes)
-                        .map(it -> copy.of(it, domain))
-                        .sorted()
-                        .toList());
+        Path directory =
+                Files.createDirectories(
+                        root.resolve("systole-state/0b7d1c52-6f0e-4c8a-9d55-3e1f2a4b5c6d"),
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rwx------")));
+        var keeper = new StateKeeper(root, new MountGuard(Path.of("/")));
+        for (String name : List.of("nvram", "tpm")) {
+            Path file = Files.createFile(directory.resolve(name));
+            var failure = assertThrows(IOException.class, () -> keeper.verify(domain, copy));
+            assertTrue(failure.toString().contains(file + " is empty"), failure.toString());
+            Files.writeString(file, "state");
+            keeper.verify(domain, copy);
+        }
     }
 
     @Test

@@ -12,7 +12,6 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.dev.SimulatedClusterTime;
 import io.systole.cli.live.ClusterCommands;
 import io.systole.control.Cluster;
-import io.systole.control.definition.StateCopy;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.report.DaemonReports;
@@ -97,7 +96,6 @@ final class VmCluster {
                 hosts.files.put(host + ":/srv/vms/" + vm, "");
             }
         hosts.domains.put("kvm2:db", xml("db", "/srv/vms/db"));
-        HOSTS.forEach(it -> hosts.files.put(it + ":" + StateCopy.HOOK, ""));
         cluster.powerOn();
         pass();
     }

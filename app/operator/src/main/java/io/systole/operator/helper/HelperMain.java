@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.ParseResult;
 import io.systole.pacemaker.helper.HelperService;
-import io.systole.pacemaker.helper.StateFiles;
+import io.systole.pacemaker.helper.StateCommands;
+import io.systole.pacemaker.tools.FileErrors;
 import io.systole.pacemaker.tools.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +21,10 @@ import java.nio.file.Path;
 /// |---|---|
 /// | `serve` | answers `systoled` on the socket that systemd passes as the standard input |
 /// | `hook EVENT` | restores or saves the state files of the domain on the standard input |
-/// | `save-state` | makes the first copy of the state files for the definition on the standard input |
+/// | `save-state` | copies the state files for the definition on the standard input |
+/// | `reset-state tpm\|nvram` | gives up that saved state of the definition on the standard input |
+/// | `try-directory DIR` | checks that state files can be saved there, and prints who owns them |
+/// | `try-hook`, `install-hook`, `upgrade-hook` | tries, installs or replaces libvirt's hook |
 /// | `domain-name FILE` | prints the name by which the agents know the domain of a definition |
 public final class HelperMain {
     private static final int USAGE = 64;
@@ -33,20 +37,30 @@ public final class HelperMain {
             String argument = arguments.length > 1 ? arguments[1] : "";
             switch (command) {
                 case "serve" -> serve();
-                case "hook" -> hook(argument);
-                case "save-state" -> StateFiles.begin(input(), Programs.ofThisHost());
+                case "hook" -> {
+                    if (argument.equals("prepare")) state().prepare(input());
+                    if (argument.equals("release")) state().release(input(), System.err::println);
+                }
+                case "save-state" -> state().save(input());
+                case "reset-state" -> state().reset(input(), argument);
+                case "try-directory" ->
+                        System.out.println(
+                                state().tryDirectory(Path.of(argument).toAbsolutePath()));
+                case "try-hook" -> state().tryHook();
+                case "install-hook" -> state().installHook();
+                case "upgrade-hook" -> state().upgradeHook();
                 case "domain-name" ->
                         System.out.println(
                                 Definition.domainName(
                                         new String(Files.readAllBytes(Path.of(argument)), UTF_8)));
                 default -> {
                     System.err.println(
-                            "usage: helper serve | hook EVENT | save-state | domain-name FILE");
+                            "usage: helper serve | hook EVENT | save-state | reset-state tpm|nvram | try-directory DIR | try-hook | install-hook | upgrade-hook | domain-name FILE");
                     System.exit(USAGE);
                 }
             }
         } catch (IOException | UncheckedIOException failure) {
-            System.err.println(HelperService.cause(failure));
+            System.err.println(FileErrors.describe(failure));
             System.exit(1);
         }
     }
@@ -54,29 +68,15 @@ public final class HelperMain {
     private static void serve() throws IOException {
         if (!(System.inheritedChannel() instanceof ServerSocketChannel socket))
             throw new IOException("Only systole-helper.socket can start this.");
-        new HelperServer(
-                        socket,
-                        HelperService.ofThisHost(
-                                Path.of(
-                                        System.getProperty(
-                                                "systole.installation", "/usr/lib/systole"))))
-                .run();
+        new HelperServer(socket, HelperService.ofThisHost(installation())).run();
     }
 
-    private static void hook(String event) throws IOException {
-        Definition domain = input();
-        try {
-            StateFiles.onEvent(event, domain);
-        } catch (IOException failure) {
-            String consequence =
-                    event.equals("prepare")
-                            ? "restored, so it is not started here"
-                            : "saved, so it may start with older ones";
-            throw new IOException(
-                    "The TPM state or UEFI variables of %s can't be %s (%s). Check that storage."
-                            .formatted(domain.name(), consequence, HelperService.cause(failure)),
-                    failure);
-        }
+    private static StateCommands state() {
+        return new StateCommands(Programs.ofThisHost(), Path.of("/"), installation());
+    }
+
+    private static Path installation() {
+        return Path.of(System.getProperty("systole.installation", "/usr/lib/systole"));
     }
 
     private static Definition input() throws IOException {

@@ -3,7 +3,8 @@ package io.systole.operator.helper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.pacemaker.helper.HelperService;
-import java.io.BufferedReader;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SelectionKey;
@@ -11,7 +12,6 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,6 +25,9 @@ final class HelperServer {
 
     /// A hung mount must not hold up the caller forever.
     private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    /// In bytes: enough for the names and versions of many thousand VMs.
+    private static final int MAX_REQUEST = 4 << 20;
 
     private final ServerSocketChannel socket;
     private final HelperService service;
@@ -46,13 +49,24 @@ final class HelperServer {
         }
     }
 
+    private String ask(SocketChannel connection) {
+        var request = new ByteArrayOutputStream();
+        var input = new BufferedInputStream(Channels.newInputStream(connection));
+        try {
+            for (int next; (next = input.read()) >= 0 && next != '\n'; ) {
+                if (request.size() == MAX_REQUEST) return "the request is too long";
+                request.write(next);
+            }
+        } catch (IOException broken) {
+            return "the request is incomplete";
+        }
+        return service.ask(request.toString(UTF_8));
+    }
+
     private void answer(SocketChannel connection) {
         try (connection) {
-            String request = new BufferedReader(Channels.newReader(connection, UTF_8)).readLine();
             String answer =
-                    CompletableFuture.supplyAsync(
-                                    () -> service.ask(Objects.requireNonNullElse(request, "")),
-                                    threads)
+                    CompletableFuture.supplyAsync(() -> ask(connection), threads)
                             .exceptionally(bug ->
                                     "a bug in Systole, please report it with the archive of `systole report`: "
                                             + bug.getCause())

@@ -57,6 +57,29 @@ public final class DomainEditor {
         return editor.result();
     }
 
+    /// Returns the definition with the firmware that libvirt has chosen for the running guest, unless it names one itself.
+    /// Otherwise each host would choose anew at each start, maybe one that the guest's variables don't fit.
+    public static Definition withFirmwareOf(Definition definition, Definition guest) {
+        if (!StateFormat.of(definition, HostUse.Role.NVRAM).firmware().isEmpty()
+                || StateFormat.of(guest, HostUse.Role.NVRAM).firmware().isEmpty())
+            return definition;
+        var editor = new DomainEditor(definition);
+        Optional<Element> os =
+                editor.xml.root().child("os").filter(it -> it.attribute("firmware").isPresent());
+        if (os.isEmpty()) return definition;
+        Element used = new XmlText(guest.text()).root();
+        Element pinned = withoutChildren(os.get(), List.of("firmware", "loader", "nvram"));
+        for (String name : List.of("loader", "nvram"))
+            for (Element it : DomainXml.below(used, "os", name).toList())
+                pinned = pinned.adding(it);
+        editor.xml = editor.xml.replacing(os.get(), pinned.without("firmware"));
+        // libvirt switches on SMM for a firmware that needs it.
+        if (DomainXml.below(used, "features", "smm").findAny().isPresent()
+                && DomainXml.below(editor.xml.root(), "features", "smm").findAny().isEmpty())
+            editor.set(used.child("features").orElseThrow(), "os");
+        return editor.result();
+    }
+
     private Definition result() {
         return switch (DomainXml.parse(xml.text(), false)) {
             case Definition it -> it;

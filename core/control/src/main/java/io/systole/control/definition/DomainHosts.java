@@ -31,8 +31,18 @@ public interface DomainHosts {
         /// if it runs the domain, or if its files are newer than the saved ones.
         SAVE_STATE,
 
-        /// Makes libvirt reload its hooks.
-        ACTIVATE_HOOK,
+        /// Sets aside the saved `tpm` or `nvram`, as the subject says, of the domain that the call's text defines. The guest gets
+        /// a new one at its next start.
+        RESET_STATE,
+
+        /// Checks that root can keep state copies in a directory, which need not exist. Prints who owns root's files there.
+        TRY_STATE_DIRECTORY,
+
+        /// Checks that libvirt may run Systole's hook, and leaves the host as it was.
+        TRY_HOOK,
+
+        /// Installs that hook.
+        INSTALL_HOOK,
 
         /// If libvirt has its own definition of the domain, replaces that definition by the call's text.
         REDEFINE,

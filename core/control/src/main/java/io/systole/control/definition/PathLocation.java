@@ -1,14 +1,16 @@
 package io.systole.control.definition;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// What a path resolves to on one host: whether it exists, its kind of storage, and its real names.
 ///
 /// @param type  `block`, `network`, or the type of the file system. A missing file has the type of its directory
 /// @param names the path without links; for a device also its names below `/dev`
 public record PathLocation(boolean exists, String type, List<String> names) {
-    private static final String SHARED =
-            "network|nfs4?|cifs|smb3|ceph|gfs2|ocfs2|lustre|gpfs|beegfs|virtiofs|9p|fuse\\.(glusterfs|ceph.*|mfs|moosefs|lizardfs)";
+    private static final Pattern SHARED =
+            Pattern.compile(
+                    "network|nfs4?|cifs|smb3|ceph|gfs2|ocfs2|lustre|gpfs|beegfs|virtiofs|9p|fuse\\.(glusterfs|ceph.*|mfs|moosefs|lizardfs)");
 
     /// The types that all supported versions of libvirt treat as shared storage.
     private static final String SHARED_FOR_LIBVIRT =
@@ -26,7 +28,11 @@ public record PathLocation(boolean exists, String type, List<String> names) {
     }
 
     public boolean isSharedFileSystem() {
-        return type.matches(SHARED);
+        return isSharedFileSystem(type);
+    }
+
+    public static boolean isSharedFileSystem(String type) {
+        return SHARED.matcher(type).matches();
     }
 
     /// Returns whether libvirt treats this as shared storage. If not, it refuses a migration as unsafe.

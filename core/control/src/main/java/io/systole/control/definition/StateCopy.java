@@ -12,7 +12,9 @@ import java.util.Optional;
 ///
 /// @param directory     on shared storage; each domain has a subdirectory named after its UUID, so that a clone gets its own
 /// @param includesNvram false if the UEFI variables are on shared storage themselves
-public record StateCopy(String directory, boolean includesNvram) {
+/// @param uuid          of the domain whose subdirectory is known to exist, so that its absence is a loss. A clone inherits it.
+///                      Empty in definitions that earlier releases wrote
+public record StateCopy(String directory, boolean includesNvram, String uuid) {
     /// The script `libvirt-hook` looks for this text.
     public static final String NAMESPACE = "urn:systole:state";
 
@@ -27,23 +29,28 @@ public record StateCopy(String directory, boolean includesNvram) {
     }
 
     static Optional<StateCopy> in(Element domain) {
+        // The hook is for QEMU, and a guest of Xen has no such files.
         return find(domain)
+                .filter(_ -> !domain.attribute("type", "").equals("xen"))
                 .map(it ->
                         new StateCopy(
                                 it.attribute("directory", ""),
-                                it.attribute("nvram", "").equals("yes")))
+                                it.attribute("nvram", "").equals("yes"),
+                                it.attribute("uuid", "")))
                 .filter(it -> it.directory.startsWith("/"));
     }
 
     Element element() {
-        return Element.of(
-                "systole:state",
-                "xmlns:systole",
-                NAMESPACE,
-                "directory",
-                directory,
-                "nvram",
-                includesNvram ? "yes" : "no");
+        Element note =
+                Element.of(
+                        "systole:state",
+                        "xmlns:systole",
+                        NAMESPACE,
+                        "directory",
+                        directory,
+                        "nvram",
+                        includesNvram ? "yes" : "no");
+        return uuid.isEmpty() ? note : note.with("uuid", uuid);
     }
 
     /// Returns the XML for `virsh metadata --set`.
@@ -53,17 +60,15 @@ public record StateCopy(String directory, boolean includesNvram) {
                 "");
     }
 
+    /// Returns whether this file is copied. A TPM may have its state on a block device, which is left alone.
     public boolean includes(HostUse file) {
-        return file.role() == HostUse.Role.TPM_STATE
-                || (file.role() == HostUse.Role.NVRAM && includesNvram);
+        return !file.source().startsWith("/dev/")
+                && (file.role() == HostUse.Role.TPM_STATE
+                        || (file.role() == HostUse.Role.NVRAM && includesNvram));
     }
 
-    /// Returns the path of the copy of a state file.
-    public String of(HostUse file, Definition domain) {
-        return "%s/%s/%s"
-                .formatted(
-                        directory,
-                        domain.uuid(),
-                        file.role() == HostUse.Role.NVRAM ? "nvram" : "tpm");
+    /// Returns whether both keep the same files in the same directory.
+    public boolean hasSameFiles(StateCopy other) {
+        return directory.equals(other.directory) && includesNvram == other.includesNvram;
     }
 }

@@ -4,7 +4,6 @@ import io.systole.control.definition.Definition;
 import io.systole.control.definition.DefinitionChecksum;
 import io.systole.control.definition.HostUse;
 import io.systole.control.definition.ParseResult;
-import io.systole.control.definition.StateCopy;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MigrationProblem.Kind;
@@ -12,7 +11,6 @@ import io.systole.control.report.MissedPrecheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Checks whether a host has the files and bridges that a VM's definition needs. It parses the text once, and can be run
 /// repeatedly.
@@ -67,10 +65,6 @@ public final class DefinitionPrecheck {
             if (use.role() == HostUse.Role.BRIDGE)
                 bridge(id, use.source(), host).ifPresent(results::add);
         }
-        definition().flatMap(Definition::stateCopy).stream()
-                .flatMap(it -> Stream.of(it.directory(), StateCopy.HOOK))
-                .filter(it -> !host.exists(it))
-                .forEach(it -> results.add(new PrecheckResult.Lacks(id, Kind.FILE_MISSING, it)));
         return results;
     }
 

@@ -134,7 +134,7 @@ class DefinitionFuzzTest {
                 DomainEditor.keepingState(
                         DomainEditor.withUuid(
                                 DomainEditor.adopting(definition, guest, _ -> true), "1"),
-                        Optional.of(new StateCopy("/s", true)));
+                        Optional.of(new StateCopy("/s", true, "4711")));
         assertEquals(kept, Definition.parse(Definition.Kind.LIBVIRT, kept.text()));
         assertTrue(kept.isTpmKept() && kept.stateCopy().isPresent());
         return true;

@@ -151,7 +151,7 @@ class DomainEditorTest {
 
     @Test
     void theCopyOfTheStateIsNotedOnce() {
-        var copy = Optional.of(new StateCopy("/vms/it's", true));
+        var copy = Optional.of(new StateCopy("/vms/it's", true, "4711"));
         Definition kept =
                 DomainEditor.keepingState(DomainEditor.withUuid(read(DEFINED), "4711"), copy);
         assertEquals(kept, read(kept.text()));

@@ -55,8 +55,7 @@ public final class SshHosts implements DomainHosts {
         var replies = new ArrayList<Reply>();
         var errors = new ArrayList<String>();
         try {
-            for (String line :
-                    run(host, input(calls), BASE_SECONDS + calls.size()).lines().toList())
+            for (String line : run(host, input(calls), seconds(calls)).lines().toList())
                 if (line.matches("reply:\\d+:[\\w+/=]*")) replies.add(reply(line.split(":", -1)));
                 else if (!line.isBlank()) errors.add(line.strip());
         } catch (IOException failure) {
@@ -69,7 +68,9 @@ public final class SshHosts implements DomainHosts {
 
     /// Returns the script and the calls as one compound command, so that the shell runs nothing if the input is truncated.
     static String input(List<Call> calls) throws IOException {
-        var text = new StringBuilder("{\n");
+        // Ending ssh would not end the shell on the other host, which may wait in a hung mount.
+        var text =
+                new StringBuilder("{\ntimeout -k 5 %d sh <<'SCRIPT'\n".formatted(seconds(calls)));
         try (InputStream script = SshHosts.class.getResourceAsStream("host.sh")) {
             text.append(new String(Objects.requireNonNull(script).readAllBytes(), UTF_8));
         }
@@ -78,7 +79,11 @@ public final class SshHosts implements DomainHosts {
             text.append(
                     "%s:%s:%s\n"
                             .formatted(call.verb(), encoded(call.subject()), encoded(call.text())));
-        return text.append("END\n}\n").toString();
+        return text.append("END\nSCRIPT\n}\n").toString();
+    }
+
+    private static int seconds(List<Call> calls) {
+        return BASE_SECONDS + calls.size();
     }
 
     private static String encoded(String text) {

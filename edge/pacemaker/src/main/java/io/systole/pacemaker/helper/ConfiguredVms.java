@@ -42,6 +42,11 @@ final class ConfiguredVms {
         return Optional.ofNullable(vms.get(resource)).filter(it -> file(it).startsWith("/"));
     }
 
+    /// Returns the VMs whose definitions have absolute paths.
+    List<Guest> all() {
+        return vms.keySet().stream().flatMap(it -> find(it).stream()).toList();
+    }
+
     Guest vm(String resource) throws IOException {
         return find(resource)
                 .orElseThrow(() -> new IOException(resource + " is not a VM of this cluster"));

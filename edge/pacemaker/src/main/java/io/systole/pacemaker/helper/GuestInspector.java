@@ -3,7 +3,6 @@ package io.systole.pacemaker.helper;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DeviceChange;
 import io.systole.control.definition.DomainComparison;
-import io.systole.control.definition.StateCopy;
 import io.systole.control.facts.GuestReport;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.PrecheckResult.Found;
@@ -11,44 +10,41 @@ import io.systole.control.report.VmFinding.Kind;
 import io.systole.pacemaker.definition.GuestReportFormat;
 import io.systole.pacemaker.definition.PrecheckFormat;
 import io.systole.pacemaker.helper.LibvirtGuests.RunningDomain;
-import io.systole.pacemaker.tools.FileStamp;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Compares the running libvirt guests with their definitions, and saves their TPM state and UEFI variables. Runs in the root
 /// helper. Not thread-safe.
 final class GuestInspector {
-    /// Files that seem unchanged are saved again after this time: a copy may have been deleted, or a change may have kept the
-    /// mtime.
-    private static final Duration SAVE_AGAIN = Duration.ofSeconds(30);
-
     private record Comparison(
             Definition defined,
             Definition other,
             List<String> images,
             List<DeviceChange> changes) {}
 
-    private record Saved(StateCopy copy, List<Optional<FileStamp>> stamps, Instant at) {}
-
     private final LocalDefinitions definitions;
     private final LibvirtGuests guests;
     private final DiskJobs jobs = new DiskJobs();
     private final Path root;
     private final Map<String, Comparison> comparisons = new HashMap<>();
-    private final Map<String, Saved> saved = new HashMap<>();
+    private final StateSaver saver;
+    private Set<String> unreadable = Set.of();
 
-    GuestInspector(LocalDefinitions definitions, LibvirtGuests guests, Path root) {
+    GuestInspector(
+            LocalDefinitions definitions, LibvirtGuests guests, StateSaver saver, Path root) {
         this.definitions = definitions;
         this.guests = guests;
+        this.saver = saver;
         this.root = root;
     }
 
@@ -71,20 +67,35 @@ final class GuestInspector {
                     .put(definition.get().name(), vm);
         }
         var lines = new ArrayList<String>();
-        for (var hypervisor : byUri.entrySet())
-            for (RunningDomain domain :
-                    guests.running(hypervisor.getKey(), hypervisor.getValue().keySet()).values()) {
-                Guest vm = Objects.requireNonNull(hypervisor.getValue().get(domain.xml().name()));
+        Set<String> unreadableBefore = unreadable;
+        unreadable = new HashSet<>();
+        for (var hypervisor : byUri.entrySet()) {
+            Map<String, Guest> byDomain = hypervisor.getValue();
+            LibvirtGuests.Answer answer = guests.running(hypervisor.getKey(), byDomain.keySet());
+            for (RunningDomain domain : answer.running().values()) {
+                Guest vm = Objects.requireNonNull(byDomain.get(domain.xml().name()));
                 if (!domain.isInTransit())
                     lines.addAll(inspect(vm, Objects.requireNonNull(copies.get(vm)), domain));
             }
+            answer.unreadable()
+                    .forEach((domain, error) -> {
+                        String id = Objects.requireNonNull(byDomain.get(domain)).resource();
+                        unreadable.add(id);
+                        // The first time, the domain may just be starting or ending.
+                        if (unreadableBefore.contains(id))
+                            lines.add(
+                                    PrecheckFormat.format(
+                                            new Found(id, Kind.GUEST_UNREADABLE, error)));
+                    });
+        }
+        saver.retain(vms.stream().map(Guest::resource).collect(Collectors.toSet()));
         return lines;
     }
 
     private Optional<LocalDefinitions.Entry> readable(Guest vm) {
         try {
-            return definitions.of(vm);
-        } catch (IOException unreadable) {
+            return definitions.recent(vm);
+        } catch (IOException failure) {
             return Optional.empty();
         }
     }
@@ -127,12 +138,7 @@ final class GuestInspector {
                     compare(id + " in libvirt", definition, persistent.get()).changes())
                 if (changes.stream().noneMatch(live -> live.key().equals(it.key())))
                     found.add(new Found(id, Kind.LIBVIRT_CHANGED, it.describe()));
-        if (definition.stateCopy().isPresent())
-            try {
-                save(id, definition, domain.xml());
-            } catch (IOException failure) {
-                found.add(new Found(id, Kind.STATE_NOT_SAVED, HelperService.cause(failure)));
-            }
+        saver.update(id, definition, domain.xml()).ifPresent(found::add);
         var lines =
                 new ArrayList<>(
                         GuestReportFormat.format(
@@ -157,20 +163,5 @@ final class GuestInspector {
                                         other,
                                         DomainComparison.images(defined),
                                         DomainComparison.between(defined, other)));
-    }
-
-    private void save(String vm, Definition definition, Definition guest) throws IOException {
-        StateCopy copy = definition.stateCopy().orElseThrow();
-        var files = new StateFiles(guest, copy);
-        var now = new Saved(copy, files.stamps(), Instant.now());
-        Saved before = saved.get(vm);
-        if (before != null
-                && before.copy.equals(copy)
-                && before.stamps.equals(now.stamps)
-                && Duration.between(before.at, now.at).abs().compareTo(SAVE_AGAIN) < 0) return;
-        files.save(true);
-        if (!guest.stateCopy().equals(definition.stateCopy()))
-            guests.note(definition.hypervisor(), guest.name(), copy);
-        saved.put(vm, now);
     }
 }

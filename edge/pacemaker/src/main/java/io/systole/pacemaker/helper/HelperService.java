@@ -9,14 +9,16 @@ import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.definition.PrecheckFormat;
 import io.systole.pacemaker.definition.SshHosts;
+import io.systole.pacemaker.state.LibvirtHook;
+import io.systole.pacemaker.state.StateKeeper;
+import io.systole.pacemaker.tools.FileErrors;
+import io.systole.pacemaker.tools.MountGuard;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.RootHelper;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +30,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | request | what it does |
 /// |---|---|
-/// | `check TOKEN VM..` | checks the definitions. A `+` precedes a VM that runs here |
+/// | `check TOKEN VM..` | checks the definitions, and installs or removes libvirt's hook. A `+` precedes a VM that runs here |
 /// | `guests TOKEN VM..` | compares the guests with their definitions, and saves their state files |
 /// | `copies TOKEN VM:NUMBER:DIGEST..` | compares this host's copies with these versions |
 /// | `fetch TOKEN HOST,.. VM:NUMBER:DIGEST..` | like `copies`, but first fetches the versions from the hosts |
@@ -63,7 +64,10 @@ public final class HelperService implements RootHelper {
     private final Path root;
     private final Function<NodeName, DomainHosts> hosts;
     private final MigrationAccess migrations;
-    private final LocalDefinitions definitions = new LocalDefinitions();
+    private final MountGuard mounts;
+    private final LocalDefinitions definitions;
+    private final StateKeeper keeper;
+    private final LibvirtHook hook;
     private final LibvirtGuests guests;
     private final GuestInspector inspector;
 
@@ -75,7 +79,7 @@ public final class HelperService implements RootHelper {
     private Instant confirmed = Instant.EPOCH;
 
     /// @param root   the directory that holds `run`, `sys` and the other system directories
-    /// @param script the path of `migration-helper`
+    /// @param script the path of `migration-helper`, beside which is `libvirt-hook`
     /// @param hosts  given this host's name, returns its access to all hosts
     public HelperService(
             Programs programs, Path root, Path script, Function<NodeName, DomainHosts> hosts) {
@@ -84,7 +88,12 @@ public final class HelperService implements RootHelper {
         this.hosts = hosts;
         this.migrations = new MigrationAccess(programs, script);
         this.guests = new LibvirtGuests(programs, root);
-        this.inspector = new GuestInspector(definitions, guests, root);
+        this.mounts = new MountGuard(root);
+        this.definitions = new LocalDefinitions(mounts);
+        this.keeper = new StateKeeper(root, mounts);
+        this.hook = new LibvirtHook(programs, root, script.resolveSibling("libvirt-hook"));
+        this.inspector =
+                new GuestInspector(definitions, guests, new StateSaver(keeper, guests), root);
     }
 
     public static HelperService ofThisHost(Path installation) {
@@ -114,21 +123,10 @@ public final class HelperService implements RootHelper {
                             .collect(joining())
                     + "ok";
         } catch (IOException | UncheckedIOException | ToolException failure) {
-            return cause(failure);
+            return FileErrors.describe(failure);
         } catch (NoSuchElementException incomplete) {
             return "the request '%s' is incomplete".formatted(verb);
         }
-    }
-
-    /// Describes a failure in one line. Some of Java's exceptions have only the file name as their message.
-    public static String cause(Exception failure) {
-        String message = String.valueOf(failure.getMessage()).strip().replace("\n", "; ");
-        return switch (failure) {
-            case UncheckedIOException it -> cause(Objects.requireNonNull(it.getCause()));
-            case NoSuchFileException _ -> message + " is missing";
-            case AccessDeniedException _ -> message + ": permission denied";
-            default -> message;
-        };
     }
 
     private synchronized ConfiguredVms cluster(Optional<String> current) throws ToolException {
@@ -176,8 +174,14 @@ public final class HelperService implements RootHelper {
                         .collect(Collectors.toSet());
         List<Guest> vms =
                 words.stream().flatMap(it -> cluster.find(it.replace("+", "")).stream()).toList();
-        return new HostPrechecker(cluster, definitions, guests, root)
+        updateHook(cluster);
+        return new HostPrechecker(
+                        cluster, definitions, guests, new LocalFiles(root, mounts), keeper, hook)
                 .check(vms, running, programs).stream().map(PrecheckFormat::format).toList();
+    }
+
+    private void updateHook(ConfiguredVms cluster) throws IOException {
+        new HookDemand(hook, definitions, root).update(cluster);
     }
 
     private List<String> exchange(String verb, ConfiguredVms cluster, Deque<String> words)
@@ -187,7 +191,7 @@ public final class HelperService implements RootHelper {
                         cluster,
                         definitions,
                         hosts.apply(cluster.host),
-                        cluster.storage.on(new LocalFiles(root)::locate));
+                        cluster.storage.on(new LocalFiles(root, mounts)::locate));
         List<NodeName> others =
                 verb.equals("copies")
                         ? List.of()
@@ -202,11 +206,13 @@ public final class HelperService implements RootHelper {
         var lines = new ArrayList<String>();
         exchange.fetch(verb.equals("fetch") ? versions : Map.of(), others)
                 .forEach(it -> lines.add("* " + it));
+        // A VM may start here as soon as its definition is reported as current.
+        if (verb.equals("fetch")) updateHook(cluster);
         for (var it : versions.entrySet())
             try {
                 lines.add(exchange.report(it.getKey(), it.getValue()).format());
             } catch (IOException unreadable) {
-                lines.add("* " + cause(unreadable));
+                lines.add("* " + FileErrors.describe(unreadable));
             }
         return lines;
     }
@@ -221,7 +227,8 @@ public final class HelperService implements RootHelper {
         var vm = current.entrySet().iterator().next();
         Definition guest =
                 guests.last(domain(vm.getKey()))
-                        .orElseThrow(() -> new IOException("the guest has not been seen here"))
+                        .orElseThrow(
+                                () -> new IOException("the guest has not been seen here lately"))
                         .xml();
         var written = exchange.follow(vm.getKey(), vm.getValue(), guest, devices, others);
         return Stream.concat(

@@ -3,15 +3,20 @@ package io.systole.pacemaker.helper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.definition.Definition;
+import io.systole.control.definition.StateCopy;
 import io.systole.control.facts.DefinitionPrecheck;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.control.migration.PrecheckResult.Found;
+import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.VmFinding;
 import io.systole.control.report.VmFinding.Kind;
 import io.systole.control.vm.DefinitionRisks;
 import io.systole.control.vm.StorageResources;
+import io.systole.pacemaker.state.LibvirtHook;
+import io.systole.pacemaker.state.StateKeeper;
+import io.systole.pacemaker.tools.FileErrors;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
@@ -36,18 +41,27 @@ final class HostPrechecker {
     private final LibvirtGuests guests;
     private final Path root;
     private final LocalFiles files;
+    private final StateKeeper keeper;
+    private final LibvirtHook hook;
     private final StorageResources.OnHost storage;
 
     /// The files in `/etc/xen/auto`, by domain name.
     private final Map<String, Path> xenAutostarts = new HashMap<>();
 
     HostPrechecker(
-            ConfiguredVms cluster, LocalDefinitions definitions, LibvirtGuests guests, Path root) {
+            ConfiguredVms cluster,
+            LocalDefinitions definitions,
+            LibvirtGuests guests,
+            LocalFiles files,
+            StateKeeper keeper,
+            LibvirtHook hook) {
         this.cluster = cluster;
         this.definitions = definitions;
         this.guests = guests;
-        this.root = root;
-        this.files = new LocalFiles(root);
+        this.root = files.root();
+        this.files = files;
+        this.keeper = keeper;
+        this.hook = hook;
         this.storage = cluster.storage.on(files::locate);
     }
 
@@ -64,15 +78,37 @@ final class HostPrechecker {
             results.add(new Found(VmFinding.ALL, Kind.GUEST_SERVICE, "libvirt-guests"));
         for (Guest vm : vms)
             try {
+                stateDefect(vm).ifPresent(results::add);
                 results.addAll(check(vm, running.contains(vm.resource())));
             } catch (IOException | UncheckedIOException | InvalidPathException unreadable) {
                 results.add(
                         PrecheckResult.Unchecked.of(
                                 vm.resource(),
                                 MissedPrecheck.Reason.FILES,
-                                HelperService.cause(unreadable)));
+                                FileErrors.describe(unreadable)));
             }
+        for (Path mount : files.hungMounts())
+            results.add(new Found(VmFinding.ALL, Kind.MOUNT_HANGS, mount.toString()));
+        hook.refusal()
+                .ifPresent(it -> results.add(new Found(VmFinding.ALL, Kind.HOOK_REFUSED, it)));
         return results;
+    }
+
+    /// Finds out whether the hook would restore the VM's TPM state and UEFI variables here.
+    private Optional<PrecheckResult> stateDefect(Guest vm) throws IOException {
+        Optional<Definition> definition = definitions.of(vm).flatMap(it -> it.check().definition());
+        Optional<StateCopy> copy = definition.flatMap(Definition::stateCopy);
+        if (copy.isEmpty()) return Optional.empty();
+        Optional<String> cause;
+        try {
+            cause = hook.absence();
+            if (cause.isEmpty()) keeper.verify(definition.get(), copy.get());
+        } catch (IOException failure) {
+            cause = Optional.of(FileErrors.describe(failure));
+        }
+        return cause.map(it ->
+                new PrecheckResult.Lacks(
+                        vm.resource(), MigrationProblem.Kind.STATE_UNAVAILABLE, it));
     }
 
     private List<PrecheckResult> check(Guest vm, boolean isRunning) throws IOException {
@@ -91,12 +127,13 @@ final class HostPrechecker {
                 vm.isXen()
                         ? xenAutostarts.get(domain)
                         : root.resolve("etc/libvirt/qemu/autostart/" + domain + ".xml");
-        if (autostart != null && Files.exists(autostart))
+        if (autostart != null && FileErrors.exists(autostart))
             results.add(new PrecheckResult.Autostarts(id, autostart.toString()));
         Path libvirt = root.resolve("var/lib/libvirt/qemu");
-        if (Files.exists(libvirt.resolve("save/" + domain + ".save")))
+        if (files.exists(libvirt.resolve("save/" + domain + ".save").toString()))
             results.add(new Found(id, Kind.SAVED_IMAGE, domain));
-        if (isRunning && !list(libvirt.resolve("snapshot/" + domain)).isEmpty())
+        Path snapshots = libvirt.resolve("snapshot/" + domain);
+        if (isRunning && files.access(snapshots, () -> !list(snapshots).isEmpty()))
             results.add(new Found(id, Kind.SNAPSHOTS, domain));
         copy.get()
                 .check()
@@ -115,7 +152,7 @@ final class HostPrechecker {
     }
 
     private static List<Path> list(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) return List.of();
+        if (!FileErrors.exists(directory)) return List.of();
         try (var entries = Files.list(directory)) {
             return entries.sorted().toList();
         }
@@ -142,15 +179,15 @@ final class HostPrechecker {
     }
 
     /// Looks for the link that systemd keeps for each active unit.
-    private boolean isActive(String service) {
-        return Files.exists(
+    private boolean isActive(String service) throws IOException {
+        return FileErrors.exists(
                 root.resolve("run/systemd/units/invocation:" + service + ".service"),
                 LinkOption.NOFOLLOW_LINKS);
     }
 
     private boolean isLimitedToAutostarts() throws IOException {
         for (String name : List.of("etc/default/xendomains", "etc/sysconfig/xendomains"))
-            if (Files.exists(root.resolve(name))
+            if (FileErrors.exists(root.resolve(name))
                     && new String(Files.readAllBytes(root.resolve(name)), UTF_8)
                             .lines()
                             .anyMatch(it -> it.matches("XENDOMAINS_AUTO_ONLY=[\"']?true.*")))

@@ -30,8 +30,12 @@ final class LibvirtGuests {
     /// The lifetime of a cache entry, in case libvirt changes a domain without rewriting its status file.
     private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
+    /// How long a domain that has ended is remembered. It may have got a snapshot on another host since.
+    private static final Duration MEMORY = Duration.ofSeconds(30);
+
     private static final Pattern DUMP =
-            Pattern.compile("(?ms)^([a-z][^\\n<]*)\\s*^(<domain .*?^</domain>\\n?)");
+            Pattern.compile(
+                    "(?ms)^((?:running|idle|paused|in shutdown|shut off|crashed|pmsuspended|no state)\\b[^\\n<]*)\\s*^(<domain .*?^</domain>\\n?)");
 
     private static final Pattern IN_TRANSIT =
             Pattern.compile("paused \\((migrating|starting up|post-copy.*)\\)|shut off.*");
@@ -58,7 +62,13 @@ final class LibvirtGuests {
         }
     }
 
-    private record Seen(FileStamp stamp, Instant at, RunningDomain domain) {}
+    /// @param running    the domains that run, by name
+    /// @param unreadable the error for each domain that has a status file, but no answer that can be understood
+    record Answer(Map<String, RunningDomain> running, Map<String, String> unreadable) {}
+
+    /// @param at        when libvirt was asked
+    /// @param confirmed when the status file was last found unchanged
+    private record Seen(FileStamp stamp, Instant at, Instant confirmed, RunningDomain domain) {}
 
     private final Programs programs;
     private final Path root;
@@ -69,9 +79,10 @@ final class LibvirtGuests {
         this.root = root;
     }
 
-    /// Returns those of the named domains that run, by name.
-    Map<String, RunningDomain> running(String uri, Collection<String> names) throws IOException {
-        if (!uri.matches("(qemu|xen)(\\+unix)?:///(system)?")) return Map.of();
+    /// Looks up the named domains.
+    Answer running(String uri, Collection<String> names) throws IOException {
+        if (!uri.matches("(qemu|xen)(\\+unix)?:///(system)?"))
+            return new Answer(Map.of(), Map.of());
         var directory = LibvirtRunDirectory.of(root, uri);
         var running = new LinkedHashMap<String, RunningDomain>();
         var changed = new LinkedHashMap<String, FileStamp>();
@@ -82,11 +93,13 @@ final class LibvirtGuests {
             Seen before = seen.get(name);
             if (before != null
                     && before.stamp.equals(stamp.get())
-                    && Duration.between(before.at, now).abs().compareTo(MAX_AGE) < 0)
+                    && Duration.between(before.at, now).abs().compareTo(MAX_AGE) < 0) {
                 running.put(name, before.domain);
-            else changed.put(name, stamp.get());
+                seen.put(name, new Seen(before.stamp, before.at, now, before.domain));
+            } else changed.put(name, stamp.get());
         }
-        if (changed.isEmpty()) return running;
+        seen.values().removeIf(it -> Duration.between(it.confirmed, now).compareTo(MAX_AGE) > 0);
+        if (changed.isEmpty()) return new Answer(running, Map.of());
         String commands =
                 changed.keySet().stream()
                         .map(it ->
@@ -98,18 +111,28 @@ final class LibvirtGuests {
             if (Definition.ofGuest(dump.group(2)) instanceof Definition xml
                     && changed.containsKey(xml.name())) {
                 var domain = new RunningDomain(dump.group(1).strip(), xml);
-                seen.put(xml.name(), new Seen(changed.remove(xml.name()), now, domain));
+                seen.put(xml.name(), new Seen(changed.remove(xml.name()), now, now, domain));
                 running.put(xml.name(), domain);
             }
-        // A domain may have ended meanwhile.
         if (!changed.isEmpty() && answer.errors().contains("failed to connect"))
             throw new IOException(firstError(answer));
-        return running;
+        var unreadable = new LinkedHashMap<String, String>();
+        for (String name : changed.keySet())
+            // A domain may have ended meanwhile.
+            if (FileStamp.of(directory.statusFile(name)).isPresent())
+                unreadable.put(
+                        name,
+                        answer.errors().isEmpty()
+                                ? "virsh: unexpected output"
+                                : firstError(answer));
+        return new Answer(running, unreadable);
     }
 
-    /// Returns the domain as it was last seen, even if it has ended since.
+    /// Returns the domain as it was last seen, even if it has just ended.
     Optional<RunningDomain> last(String name) {
-        return Optional.ofNullable(seen.get(name)).map(Seen::domain);
+        return Optional.ofNullable(seen.get(name))
+                .filter(it -> Duration.between(it.confirmed, Instant.now()).compareTo(MEMORY) < 0)
+                .map(Seen::domain);
     }
 
     /// Writes the [StateCopy] into a running domain's metadata, where Systole's libvirt hook finds it when the domain stops or

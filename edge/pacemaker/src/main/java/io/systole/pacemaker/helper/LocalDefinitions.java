@@ -7,9 +7,12 @@ import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.facts.DefinitionPrecheck;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.pacemaker.tools.FileStamp;
+import io.systole.pacemaker.tools.MountGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,9 +25,17 @@ final class LocalDefinitions {
 
     record Entry(DefinitionCopy copy, DefinitionPrecheck check) {}
 
-    private record Cached(FileStamp file, Optional<FileStamp> versions, Entry entry) {}
+    /// How long [#recent] trusts a file on a mount that may hang.
+    private static final Duration RECENT = Duration.ofSeconds(5);
 
+    private record Cached(FileStamp file, Optional<FileStamp> versions, Entry entry, Instant at) {}
+
+    private final MountGuard mounts;
     private final Map<String, Cached> cache = new ConcurrentHashMap<>();
+
+    LocalDefinitions(MountGuard mounts) {
+        this.mounts = mounts;
+    }
 
     /// Returns empty if the file is missing.
     Optional<Entry> of(Guest vm) throws IOException {
@@ -32,7 +43,26 @@ final class LocalDefinitions {
                 ConfiguredVms.file(vm), vm.isXen() ? Definition.Kind.XEN : Definition.Kind.LIBVIRT);
     }
 
+    /// Like [#of], for a caller that asks each second. A file on shared storage may be a few seconds old, and older while that
+    /// storage hangs.
+    Optional<Entry> recent(Guest vm) throws IOException {
+        String file = ConfiguredVms.file(vm);
+        Cached known = cache.get(file);
+        if (known == null || !mounts.mayHang(Path.of(file))) return of(vm);
+        try {
+            return Duration.between(known.at, Instant.now()).abs().compareTo(RECENT) < 0
+                    ? Optional.of(known.entry)
+                    : of(vm);
+        } catch (MountGuard.HungMountException hung) {
+            return Optional.of(known.entry);
+        }
+    }
+
     Optional<Entry> read(String file, Definition.Kind kind) throws IOException {
+        return mounts.access(Path.of(file), () -> load(file, kind));
+    }
+
+    private Optional<Entry> load(String file, Definition.Kind kind) throws IOException {
         Path versions = Path.of(DefinitionCopy.versionsFile(file));
         Optional<FileStamp> stamp = FileStamp.of(Path.of(file));
         if (stamp.isEmpty()) {
@@ -41,14 +71,16 @@ final class LocalDefinitions {
         }
         Optional<FileStamp> versionsStamp = FileStamp.of(versions);
         Cached known = cache.get(file);
-        if (known != null && known.file.equals(stamp.get()) && known.versions.equals(versionsStamp))
+        if (known != null
+                && known.file.equals(stamp.get())
+                && known.versions.equals(versionsStamp)) {
+            cache.put(file, new Cached(known.file, versionsStamp, known.entry, Instant.now()));
             return Optional.of(known.entry);
-        if (stamp.get().size() > MAX_LENGTH)
-            throw new IOException(file + " is too large for a definition");
+        }
         // A writer replaces the version list before the definition. Reading in the opposite order
         // ensures that the list includes the definition that was read.
-        byte[] content = Files.readAllBytes(Path.of(file));
-        String list = Files.exists(versions) ? new String(Files.readAllBytes(versions), UTF_8) : "";
+        byte[] content = content(Path.of(file));
+        String list = FileStamp.of(versions).isEmpty() ? "" : new String(content(versions), UTF_8);
         var copy =
                 new DefinitionCopy(
                         new String(content, UTF_8),
@@ -56,8 +88,17 @@ final class LocalDefinitions {
                         stamp.get().modified().toInstant(),
                         DefinitionCopy.parseVersions(list));
         var entry = new Entry(copy, new DefinitionPrecheck(kind, copy.text()));
-        cache.put(file, new Cached(stamp.get(), versionsStamp, entry));
+        cache.put(file, new Cached(stamp.get(), versionsStamp, entry, Instant.now()));
         return Optional.of(entry);
+    }
+
+    private static byte[] content(Path file) throws IOException {
+        try (var input = Files.newInputStream(file)) {
+            byte[] content = input.readNBytes(MAX_LENGTH + 1);
+            if (content.length > MAX_LENGTH)
+                throw new IOException(file + " is too large for a definition");
+            return content;
+        }
     }
 
     /// Returns the domain name by which the resource agent knows the guest.

@@ -1,9 +1,10 @@
 package io.systole.pacemaker.helper;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.systole.control.definition.PathLocation;
 import io.systole.control.facts.HostFiles;
+import io.systole.pacemaker.tools.FileErrors;
+import io.systole.pacemaker.tools.MountGuard;
+import io.systole.pacemaker.tools.MountTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,19 +23,39 @@ final class LocalFiles implements HostFiles {
             List.of("dev/mapper", "dev/drbd/by-res", "dev/disk/by-path");
 
     private final Path root;
+    private final MountGuard mounts;
+    private final MountTable table;
     private final Map<String, Bridge> bridges = new HashMap<>();
     private final Map<String, PathLocation> locations = new HashMap<>();
-    private final Map<Path, String> mounts = new HashMap<>();
     private final Map<Path, List<String>> devices = new HashMap<>();
 
     /// @param root the directory that holds `proc`, `sys` and `dev`
-    LocalFiles(Path root) {
+    LocalFiles(Path root, MountGuard mounts) throws IOException {
         this.root = root;
+        this.mounts = mounts;
+        this.table = mounts.readTable();
     }
 
+    Path root() {
+        return root;
+    }
+
+    /// @throws UncheckedIOException if that can't be found out
     @Override
     public boolean exists(String path) {
-        return Files.exists(Path.of(path));
+        try {
+            return access(Path.of(path), () -> FileErrors.exists(Path.of(path)));
+        } catch (IOException unknown) {
+            throw new UncheckedIOException(unknown);
+        }
+    }
+
+    <T> T access(Path path, MountGuard.Access<T> access) throws IOException {
+        return mounts.access(path, access);
+    }
+
+    List<Path> hungMounts() {
+        return mounts.hungMounts();
     }
 
     @Override
@@ -45,7 +66,7 @@ final class LocalFiles implements HostFiles {
     private Bridge examine(String name) {
         if (!name.matches("\\w[\\w.-]*")) return Bridge.UNKNOWN;
         Path device = root.resolve("sys/class/net").resolve(name);
-        if (!Files.exists(device)) return Bridge.MISSING;
+        if (Files.notExists(device)) return Bridge.MISSING;
         // A bridge of Open vSwitch carries traffic even while its own interface is down.
         if (!Files.isDirectory(device.resolve("brif"))) return Bridge.READY;
         try (var ports = Files.list(device.resolve("brif"))) {
@@ -74,9 +95,20 @@ final class LocalFiles implements HostFiles {
                 });
     }
 
+    /// A path on a hung mount is taken as it is written, because each VM's files are compared with all mount points.
     private PathLocation find(Path path) throws IOException {
+        try {
+            return mounts.access(path, () -> resolve(path));
+        } catch (MountGuard.HungMountException hung) {
+            return new PathLocation(
+                    true, fileSystem(path), List.of(table.resolve(path).toString()));
+        }
+    }
+
+    private PathLocation resolve(Path path) throws IOException {
         Path existing = path;
-        while (!Files.exists(existing)) existing = Objects.requireNonNull(existing.getParent());
+        while (!FileErrors.exists(existing))
+            existing = Objects.requireNonNull(existing.getParent());
         Path real = existing.toRealPath().resolve(existing.relativize(path));
         boolean exists = existing.equals(path);
         var names = new ArrayList<>(List.of(real.toString()));
@@ -86,18 +118,8 @@ final class LocalFiles implements HostFiles {
         return new PathLocation(true, "block", names);
     }
 
-    private String fileSystem(Path real) throws IOException {
-        if (mounts.isEmpty())
-            for (String line :
-                    new String(Files.readAllBytes(root.resolve("proc/self/mounts")), UTF_8)
-                            .split("\n", -1)) {
-                String[] fields = line.split(" ", -1);
-                if (fields.length > 2)
-                    mounts.put(Path.of(fields[1].replace("\\040", " ")), fields[2]);
-            }
-        for (Path parent = real; parent != null; parent = parent.getParent())
-            if (mounts.containsKey(parent)) return mounts.get(parent);
-        return "";
+    private String fileSystem(Path path) {
+        return table.of(path).map(MountTable.Mount::type).orElse("");
     }
 
     private List<String> otherNames(Path device) throws IOException {

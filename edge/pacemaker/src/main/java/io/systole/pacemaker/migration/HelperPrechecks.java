@@ -80,12 +80,13 @@ record HelperPrechecks(RootHelper helper) {
         return List.copyOf(results);
     }
 
+    /// The helper is asked even without guests, because it also removes libvirt's hook after the last VM.
+    ///
     /// @param token   identifies the configuration that names the guests
     /// @param running the VMs that run on this host
     /// @throws IOException if the helper fails
     List<PrecheckResult> files(List<Guest> guests, Set<String> running, String token)
             throws IOException {
-        if (guests.isEmpty()) return List.of();
         String vms =
                 guests.stream()
                         .map(Guest::resource)

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # The verbs of DomainHosts. SshHosts sends this text to sh on a host, followed by a call of serve with its input.
 # Each verb has its subject as $1 and its text on the standard input. The exit code 3 means "absent".
+unset LANGUAGE
 export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
 xen=${XEN_CONFIG_DIR:-/etc/xen}
 
@@ -9,6 +10,35 @@ if grep -qs control_d /proc/xen/capabilities; then uri=xen:///system own=/etc/li
 
 libvirt() {
     virsh --quiet --connect "$uri" "$@" </dev/null
+}
+
+# Ends with 3 only for "no such file". After any other error, such as a refusal or a stale handle, that is unknown.
+exists() { # PATH
+    error=$(stat -L -- "$1" 2>&1 >/dev/null) && return
+    case $error in
+        *'No such file or directory' | *'Not a directory') return 3 ;;
+        *'Permission denied') echo "root has no access, as on NFS with root_squash; run chmod o+x on the directories above it" >&2 ;;
+        *) echo "${error##*: }" >&2 ;;
+    esac
+    return 1
+}
+
+# A parameter may name a disk or a device by mistake.
+is_definition() { # FILE
+    exists "$1" || return
+    [ -f "$1" ] && [ "$(stat -L -c %s -- "$1")" -le 1048576 ] && return
+    echo "it is not a regular file of at most 1 MB" >&2
+    return 1
+}
+
+helper() {
+    [ -x /usr/lib/systole/helper ] && /usr/lib/systole/helper "$@" 2>"$work/helper" && return
+    if [ -s "$work/helper" ] && ! grep -q ^usage: "$work/helper"; then
+        cat "$work/helper" >&2
+    else
+        echo "this version of Systole's package is not installed" >&2
+    fi
+    return 1
 }
 
 list_libvirt() { # FACT OPTION..
@@ -59,7 +89,7 @@ DUMP_LIVE() {
 }
 
 READ() {
-    [ -e "$1" ] || return 3
+    is_definition "$1" || return
     cat -- "$1"
 }
 
@@ -72,9 +102,11 @@ versions_file() { # FILE
 }
 
 READ_COPY() {
-    [ -e "$1" ] || return 3
+    is_definition "$1" || return
     cp -p -- "$1" "$work/copy" && stat -c %Y "$work/copy" || return 1
-    printf '%s\n%s\n' "$(digest "$work/copy")" "$(head -n 1 -- "$(versions_file "$1")" 2>/dev/null)"
+    is_definition "$(versions_file "$1")"
+    case $? in 0) versions=$(head -n 1 -- "$(versions_file "$1")") || return 1 ;; 3) versions= ;; *) return 1 ;; esac
+    printf '%s\n%s\n' "$(digest "$work/copy")" "$versions"
     cat "$work/copy"
 }
 
@@ -91,7 +123,7 @@ LOCATE() {
     parent=$path
     until [ -e "$parent" ]; do parent=$(dirname -- "$parent"); done
     printf '%s %s\n' "$(findmnt --noheadings --output FSTYPE --target "$parent" | tail -n 1)" "$path"
-    [ -e "$path" ] || return 3
+    exists "$path"
 }
 
 # virt-xml-validate names lines, but needs xmllint, which is optional. The test driver of virsh has the same schema and defines
@@ -117,7 +149,8 @@ WRITE() {
     # One writer at a time, where the file system allows that.
     exec 9<"${file%/*}"
     flock -w 20 9 2>/dev/null
-    if [ -e "$file" ]; then cp -p -- "$file" "$new" || return 1; fi
+    is_definition "$file"
+    case $? in 0) cp -p -- "$file" "$new" || return 1 ;; 3) ;; *) return 1 ;; esac
     cat >"$new" && (umask 077 && printf '%s\n' "$versions" >"$new.versions") && sync -- "$new" "$new.versions" || return 1
     if ! cmp -s -- "$new" "$file" && [ "$(digest "$file")" != "$expected" ]; then
         echo "$1 has changed meanwhile" >&2
@@ -125,16 +158,28 @@ WRITE() {
     fi
     mv -f -- "$new.versions" "$(versions_file "$1")" || return 1
     if cmp -s -- "$new" "$file"; then return; fi
-    if [ -e "$file" ]; then cp -p -- "$file" "$file.previous" || return 1; fi
+    if [ -e "$file" ]; then cp -p --remove-destination -- "$file" "$file.previous" || return 1; fi
     mv -f -- "$new" "$file" && sync -- "${file%/*}"
 }
 
 SAVE_STATE() {
-    /usr/lib/systole/helper save-state
+    helper save-state
 }
 
-ACTIVATE_HOOK() {
-    pkill -HUP -x 'libvirtd|virtqemud' || true
+RESET_STATE() {
+    helper reset-state "$1"
+}
+
+TRY_STATE_DIRECTORY() {
+    helper try-directory "$1"
+}
+
+TRY_HOOK() {
+    helper try-hook
+}
+
+INSTALL_HOOK() {
+    helper install-hook
 }
 
 # Fails if libvirt has no definition of its own. Its first one stays beside it, under a name that libvirt ignores.

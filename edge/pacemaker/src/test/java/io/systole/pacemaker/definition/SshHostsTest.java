@@ -98,6 +98,23 @@ class SshHostsTest {
     }
 
     @Test
+    void anErrorIsNotAnAbsentFile() throws IOException {
+        Path loop = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
+        for (Verb verb : List.of(Verb.READ, Verb.READ_COPY))
+            for (String path : List.of(loop + "/db.xml", "/dev/zero"))
+                assertEquals(Outcome.FAILED, ask("sh", new Call(verb, path)).getFirst().outcome());
+    }
+
+    @Test
+    void aLinkInPlaceOfTheFormerContentIsNotFollowed() throws IOException {
+        Path file = Files.writeString(directory.resolve("db.xml"), "old");
+        Path other = Files.writeString(directory.resolve("other"), "other");
+        Files.createSymbolicLink(directory.resolve("db.xml.previous"), other);
+        ask("sh", write(file, "new", read(file)));
+        assertEquals("other", Files.readString(other));
+    }
+
+    @Test
     void anInputThatIsCutOffWritesNothing() throws IOException {
         var write = write(directory + "/db.xml", "x".repeat(300), Optional.empty());
         int length = SshHosts.input(List.of(write)).length();

@@ -2,7 +2,6 @@ package io.systole.hosts.operator;
 
 import static io.systole.hosts.cluster.Await.until;
 
-import io.systole.control.definition.StateCopy;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.operator.helper.HelperMain;
@@ -63,9 +62,9 @@ public final class Systoled implements AutoCloseable {
         return new Systoled(host, java);
     }
 
-    /// The root helper with its scripts and libvirt's hook, where the package has them.
+    /// The root helper with its scripts, where the package has them.
     private static void installHelper(Host host, HostJava java) {
-        host.run("mkdir -p /usr/lib/systole /etc/libvirt/hooks/qemu.d");
+        host.run("mkdir -p /usr/lib/systole");
         for (String name : List.of("migration-helper", "libvirt-hook"))
             host.receive(
                     Path.of(
@@ -77,9 +76,7 @@ public final class Systoled implements AutoCloseable {
                 "/usr/lib/systole/helper",
                 "#!/bin/sh\nexec %s \"$@\"\n"
                         .formatted(String.join(" ", java.program(HelperMain.class))));
-        host.run(
-                "chmod +x /usr/lib/systole/helper; install /usr/lib/systole/libvirt-hook "
-                        + StateCopy.HOOK);
+        host.run("chmod +x /usr/lib/systole/helper");
     }
 
     /// A command line that sends a request to the root helper, as `systoled` does.
