@@ -15,12 +15,14 @@ public enum Software {
     /// A guest's boot sector is compiled on its host.
     GUESTS("qemu-system-x86_64 gcc", "qemu-system-x86 gcc"),
     LIBVIRT(
-            "libvirtd virsh dbus-daemon pkaction",
-            "libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients dbus polkitd"),
+            "libvirtd virsh dbus-daemon pkaction /usr/share/locale/de/LC_MESSAGES/libvirt.mo",
+            "libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients libvirt-l10n dbus polkitd"),
     /// Snapshots, emulated TPMs and UEFI variables.
     GUEST_STATE(
             "qemu-img swtpm swtpm_setup /usr/share/OVMF/OVMF_VARS_4M.fd",
             "qemu-utils swtpm swtpm-tools ovmf"),
+    /// Storage that hangs, or on which root is nobody.
+    FUSE("bindfs", "bindfs"),
     IPMI("fence_ipmilan ipmi_sim ipmitool", "fence-agents openipmi ipmitool"),
     SYSTEMD("systemctl systemd-socket-activate", "systemd"),
     CURL("curl", "curl"),

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Runs programs of this build on a host.
+/// Runs programs of this build on a host, whose language is German.
 final class HostJava {
     private static final String CACHE = "/opt/operator/classes.jsa";
     private static final Path SAVED_CACHE =
@@ -70,6 +70,10 @@ final class HostJava {
 
     private static List<String> command(String cache, String classes, Class<?> main) {
         return List.of(
+                "/usr/bin/env",
+                "--unset=LC_ALL",
+                "LANG=de_DE.UTF-8",
+                "LANGUAGE=de",
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
                 "-XX:TieredStopAtLevel=1",
