@@ -86,9 +86,12 @@ public final class PrecheckBenchmark implements TaskStatus {
                                             "");
                             default -> new Programs.Result(0, host.value(), "");
                         };
+        // With the real root, the helper would remove this machine's libvirt hook.
+        for (String name : List.of("proc", "sys"))
+            Files.createSymbolicLink(directory.resolve(name), Path.of("/", name));
         var helper =
                 new HelperService(
-                        programs, Path.of("/"), directory, it -> SshHosts.from(Optional.of(it)));
+                        programs, directory, directory, it -> SshHosts.from(Optional.of(it)));
         var tools = new PacemakerTools(programs);
         var documents = new ArrayList<>(List.of(cluster.document()));
         Supplier<Snapshot> now =
