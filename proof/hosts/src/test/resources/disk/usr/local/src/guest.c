@@ -24,6 +24,8 @@
  *
  * With VARIABLES each boot leaves a mark in the flash chip of the UEFI variables: a B, at 4096 plus the number of the boot.
  *
+ * With SLOW it ticks once a second, for hosts on which each write is costly.
+ *
  * `make-guest` compiles it.
  */
 
@@ -121,5 +123,8 @@ void live(void) {
 #endif
         tell(tick, '|'), tell(tick, '\n');
         for (unsigned half = 0; half < 2; half++) sleep(2 * (tick - 1) + half);
+#ifdef SLOW
+        for (unsigned char rest = 16; rest; rest--) __asm__ volatile("sti; hlt");
+#endif
     }
 }
