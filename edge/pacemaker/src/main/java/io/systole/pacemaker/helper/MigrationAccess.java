@@ -57,6 +57,7 @@ record MigrationAccess(Programs programs, Path script) {
             throw new IOException("addresses from node_ip_attribute are not tried");
         var attempts =
                 targets.stream()
+                        .distinct()
                         .map(it ->
                                 CompletableFuture.supplyAsync(
                                         () -> connect(vm, it), Thread::startVirtualThread))

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.systole.pacemaker.tools.FileErrors;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -58,6 +59,7 @@ final class GuardedDirectory implements Closeable {
 
     /// Opens a directory that is no link itself. The directories above it need not be readable.
     static GuardedDirectory open(Path path) throws IOException {
+        if (!exists(path)) throw new NoSuchFileException(path.toString());
         var named = Files.readAttributes(path, PosixFileAttributes.class, NOFOLLOW_LINKS);
         requireDirectory(path, named);
         var directory =
@@ -66,6 +68,16 @@ final class GuardedDirectory implements Closeable {
         if (directory.attributes().fileKey().equals(named.fileKey())) return directory;
         directory.close();
         throw new IOException(path + " has just been replaced");
+    }
+
+    /// Returns whether there is an entry of any kind. An NFS client remembers for up to a minute that a name was missing, unless the
+    /// directory above it is opened.
+    static boolean exists(Path path) throws IOException {
+        if (FileErrors.exists(path, NOFOLLOW_LINKS)) return true;
+        Path above = path.resolveSibling("");
+        if (Files.isDirectory(above) && Files.isReadable(above))
+            Files.newDirectoryStream(above).close();
+        return FileErrors.exists(path, NOFOLLOW_LINKS);
     }
 
     /// Opens a directory one name after the other, and follows only root's own links on the way.

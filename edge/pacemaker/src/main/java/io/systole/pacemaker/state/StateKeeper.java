@@ -8,7 +8,6 @@ import io.systole.pacemaker.tools.MountGuard;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,7 +136,7 @@ public final class StateKeeper {
         return onStorage(
                 top.toString(),
                 () -> {
-                    if (FileErrors.exists(top, LinkOption.NOFOLLOW_LINKS))
+                    if (GuardedDirectory.exists(top))
                         try (var directory = GuardedDirectory.open(top)) {
                             new OwnerCheck().requirePrivate(directory);
                             return directory.ownerOfNewFiles();
@@ -157,7 +156,7 @@ public final class StateKeeper {
 
     private static void createTop(StateCopy copy) throws IOException {
         Path top = Path.of(copy.directory());
-        if (!FileErrors.exists(top, LinkOption.NOFOLLOW_LINKS))
+        if (!GuardedDirectory.exists(top))
             HelperDirectories.createDirectory(top);
     }
 
