@@ -131,6 +131,8 @@ class UnreliableStorageIT {
     @Order(3)
     void aHungMountIsNamedAndHoldsUpNeitherAnotherVmNorAStop() {
         Host host = secured.host();
+        // Only this host will have the last state.
+        domains.systole("pin %s %s".formatted(secured, host)).expectSuccess();
         domains.systole("migrate %s %s".formatted(plain, host)).expectSuccess();
         for (Host it : domains.hosts()) it.run("kill -STOP $(cat /run/nas.pid)");
         try {
@@ -155,7 +157,6 @@ class UnreliableStorageIT {
         assertEquals(List.of(), domains.cluster().power().fencings());
 
         host.run("mount-nas");
-        domains.systole("pin %s %s".formatted(secured, host)).expectSuccess();
         domains.untilProtected();
         domains.systole("start " + secured).expectSuccess();
         assertEquals(List.of(), secured.losses());
