@@ -74,9 +74,15 @@ public final class HookTrial {
             // libvirt looks for hooks when it starts, and on SIGHUP.
             for (String daemon : List.of("libvirtd", "virtqemud"))
                 run("pkill", "-HUP", "-u", "0", "-x", daemon);
-            // The domain ends with virsh's connection.
-            Programs.Result answer =
-                    virsh("create", "--paused", "--autodestroy", definition.toString());
+            Programs.Result answer;
+            try {
+                // The domain ends with virsh's connection.
+                answer = virsh("create", "--paused", "--autodestroy", definition.toString());
+            } catch (IOException slow) {
+                // QEMU starts after the hook, and may take long on a busy host.
+                if (FileErrors.exists(reached)) return Optional.empty();
+                throw slow;
+            }
             if (answer.errors().contains(TIMEOUT))
                 throw new IOException("the trial of the hook took too long");
             if (answer.errors().contains(StateCopy.HOOK))

@@ -156,8 +156,7 @@ public final class StateKeeper {
 
     private static void createTop(StateCopy copy) throws IOException {
         Path top = Path.of(copy.directory());
-        if (!GuardedDirectory.exists(top))
-            HelperDirectories.createDirectory(top);
+        if (!GuardedDirectory.exists(top)) HelperDirectories.createDirectory(top);
     }
 
     /// A save after a stop may outlast the hook, and must end before the next restore begins.

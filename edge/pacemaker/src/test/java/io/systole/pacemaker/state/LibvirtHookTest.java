@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.StateCopy;
 import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ class LibvirtHookTest {
     private Path script;
     private boolean isForbidden;
     private boolean isLibvirtDown;
+    private boolean isQemuSlow;
     private boolean hasFoundHook;
     private int starts;
 
@@ -44,7 +46,7 @@ class LibvirtHookTest {
         return new LibvirtHook(this::run, root, script);
     }
 
-    private Programs.Result run(Duration limit, List<String> command) {
+    private Programs.Result run(Duration limit, List<String> command) throws ToolException {
         if (command.contains("xendomains")) return new Programs.Result(3, "", "");
         if (isLibvirtDown) return new Programs.Result(1, "", "error: failed to connect");
         if (command.contains("-HUP")) hasFoundHook = Files.exists(file);
@@ -66,6 +68,7 @@ class LibvirtHookTest {
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }
+            if (isQemuSlow) throw new ToolException(ToolException.Reason.TIMEOUT, "no end");
         }
         return new Programs.Result(0, "", "");
     }
@@ -110,6 +113,13 @@ class LibvirtHookTest {
         hook().require();
         isLibvirtDown = true;
         assertThrows(IOException.class, hook()::test);
+        assertEquals(Optional.empty(), hook().absence());
+    }
+
+    @Test
+    void aSlowQemuDoesNotFailTheTrial() throws IOException {
+        isQemuSlow = true;
+        hook().install();
         assertEquals(Optional.empty(), hook().absence());
     }
 
