@@ -58,6 +58,7 @@ final class GuardedDirectory implements Closeable {
     }
 
     /// Opens a directory that is no link itself. The directories above it need not be readable.
+    @SuppressWarnings("StreamResourceLeak") // The result owns the stream.
     static GuardedDirectory open(Path path) throws IOException {
         if (!exists(path)) throw new NoSuchFileException(path.toString());
         var named = Files.readAttributes(path, PosixFileAttributes.class, NOFOLLOW_LINKS);
@@ -72,6 +73,7 @@ final class GuardedDirectory implements Closeable {
 
     /// Returns whether there is an entry of any kind. An NFS client remembers for up to a minute that a name was missing, unless the
     /// directory above it is opened.
+    @SuppressWarnings("StreamResourceLeak") // It is closed at once.
     static boolean exists(Path path) throws IOException {
         if (FileErrors.exists(path, NOFOLLOW_LINKS)) return true;
         Path above = path.resolveSibling("");
