@@ -20,6 +20,14 @@ public final class SchedulerTraining {
     private SchedulerTraining() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        if (answersAll()) return;
+        System.err.printf(
+                "Systole's scheduler has not answered within %d s. If this host is overloaded, repeat the command later.%n",
+                TIMEOUT.toSeconds());
+        System.exit(1);
+    }
+
+    private static boolean answersAll() throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("systole-practice");
         var settings =
                 SchedulerSettings.ofEnvironment(Map.of())
@@ -29,7 +37,9 @@ public final class SchedulerTraining {
         var daemon = new SchedulerDaemon(settings, log, InstantSource.system());
         var serving = Thread.ofPlatform().start(daemon::run);
         try (var client = new IpcClient(settings.service(), BUFFER_SIZE)) {
-            for (int number = 0; number < WarmUp.DIFFERENT_REQUESTS; number++) ask(client, number);
+            for (int number = 0; number < WarmUp.DIFFERENT_REQUESTS; number++)
+                if (!answers(client, number)) return false;
+            return true;
         } finally {
             daemon.stop();
             serving.join();
@@ -41,14 +51,13 @@ public final class SchedulerTraining {
     }
 
     /// The first request is compressed, as those of a large cluster are.
-    private static void ask(IpcClient client, int number) {
+    private static boolean answers(IpcClient client, int number) {
         MessageWriter.request(
                         HeaderLayout.UNTIL_3_0_0,
                         1,
                         WarmUp.request(number),
                         number == 0 ? 0 : BUFFER_SIZE)
                 .forEach(client::send);
-        if (client.event(TIMEOUT).isEmpty())
-            throw new IllegalStateException("no answer came within " + TIMEOUT);
+        return client.event(TIMEOUT).isPresent();
     }
 }

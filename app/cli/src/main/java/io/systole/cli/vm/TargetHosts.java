@@ -187,6 +187,11 @@ final class TargetHosts {
 
     private static Failure failure(NodeName host, Call call, Reply reply, String remedy) {
         String error = reply.text().strip().replace("\n", "; ");
+        if (reply.outcome() == Outcome.UNREACHABLE && error.startsWith(Reply.LATE))
+            return new Failure(
+                    Failure.UNAVAILABLE,
+                    "%s gives %s. It may be overloaded, or its libvirt or a mount may hang. See: systole status\n%s"
+                            .formatted(host, error, remedy));
         if (reply.outcome() == Outcome.UNREACHABLE)
             return new Failure(
                     Failure.UNAVAILABLE,

@@ -185,6 +185,8 @@ class AddTest {
         vms.expectRefusal("add db", 12, "suspended to disk");
         vms.hosts.unreachable.add("kvm3");
         vms.expectRefusal("add db", 69, "kvm3 can't be reached (No route to host)");
+        vms.hosts.connectionError = "no answer within 61 s";
+        vms.expectRefusal("add db", 69, "kvm3 gives no answer within 61 s. It may be overloaded");
         vms.hosts.isRoot = false;
         vms.expectRefusal("add db", 77, "Only root");
     }

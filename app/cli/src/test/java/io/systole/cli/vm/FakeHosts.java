@@ -49,6 +49,7 @@ public final class FakeHosts implements DomainHosts {
 
     final Set<String> unreachable = new TreeSet<>();
     final Set<String> readOnly = new TreeSet<>();
+    String connectionError = "No route to host";
     boolean isRoot = true;
 
     private final BiPredicate<String, NodeName> runs;
@@ -71,7 +72,7 @@ public final class FakeHosts implements DomainHosts {
 
     private Reply answer(NodeName host, Call call) {
         if (unreachable.contains(host.value()))
-            return new Reply(Outcome.UNREACHABLE, "No route to host");
+            return new Reply(Outcome.UNREACHABLE, connectionError);
         String key = key(host, call.subject());
         return switch (call.verb()) {
             case CHECK -> throw new AssertionError("these commands run no check");

@@ -71,6 +71,9 @@ public interface DomainHosts {
 
     /// @param text the output, or the error
     record Reply(Outcome outcome, String text) {
+        /// Begins the error of a host that was reached, but has not finished in time.
+        public static final String LATE = "no answer within ";
+
         public boolean isOk() {
             return outcome == Outcome.OK;
         }

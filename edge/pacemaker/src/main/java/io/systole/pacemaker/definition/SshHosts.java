@@ -108,7 +108,7 @@ public final class SshHosts implements DomainHosts {
             var errors = reading(process.getErrorStream());
             Thread.startVirtualThread(() -> write(process.getOutputStream(), input));
             if (!process.waitFor(seconds, TimeUnit.SECONDS))
-                throw new IOException("no answer within %d s".formatted(seconds));
+                throw new IOException(Reply.LATE + seconds + " s");
             // Drops a truncated last line.
             return output.join().substring(0, output.join().lastIndexOf('\n') + 1) + errors.join();
         } catch (InterruptedException ended) {
