@@ -12,6 +12,7 @@ public final class InterruptedScript {
 
     /// Stands in for `virsh`. It holds up the first call that matches the pattern, and then takes an exit code if that is to fail.
     /// A backup of the disk `hdb` is paused as soon as it begins, if the script is to be held up at the next call.
+    @SuppressWarnings("InlineFormatString") // A script, which would hide the constructor's steps.
     private static final String VIRSH =
             """
             #!/bin/bash
