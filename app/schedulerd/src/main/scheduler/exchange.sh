@@ -20,7 +20,9 @@ running() { # systole|stock|controller|attributes|pacemakerd
         name=
         { read -r name <"$process/comm"; } 2>/dev/null || true
         case $1:$name in
-            controller:pacemaker-contr* | attributes:pacemaker-attrd | pacemakerd:pacemakerd) ;;
+            controller:pacemaker-contr* | attributes:pacemaker-attrd) ;;
+            pacemakerd:pacemakerd) # systoled also runs it, to learn the version
+                if grep -qsxz -e --features -e --version "$process/cmdline"; then continue; fi ;;
             stock:pacemaker-sched*) # the script that starts Systole has the same name, but is run by a shell
                 case $(readlink "$process/exe") in */pacemaker-schedulerd*) ;; *) continue ;; esac ;;
             systole:java) tr '\0' ' ' 2>/dev/null <"$process/cmdline" | grep -q -- '-jar [^ ]*/systole-schedulerd.jar' || continue ;;
