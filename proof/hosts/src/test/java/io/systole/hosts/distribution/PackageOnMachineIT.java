@@ -19,12 +19,16 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The life of the package on a machine whose AppArmor confines libvirt. Guests that Systole does not know must never notice it.
 @RealHosts(GUESTS)
 @ExtendWith(RealMachines.class)
-@Order(RealHosts.LONGEST)
+@EnabledIfSystemProperty(
+        named = "it.test",
+        matches = ".*Machine.*",
+        disabledReason = "not requested: -Dit.test=PackageOnMachineIT runs it")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PackageOnMachineIT {
     /// Its package links the hook to a file that AppArmor does not let libvirt run.
@@ -67,7 +71,8 @@ class PackageOnMachineIT {
     @Order(3)
     void anUpgradeRepairsAHostOnWhichNoGuestCouldStart() throws IOException {
         Path earlier = Packages.ofCommit(WITH_LINKED_HOOK);
-        host.run("dpkg --remove systole");
+        // That package takes the `pacemakerd --features` of its own systoled for a running cluster.
+        host.run("systemctl stop systoled; dpkg --remove systole");
         host.install(earlier);
         Command refused = libvirt.startAnotherGuest();
         assertTrue(refused.output().contains("Hook script execution failed"), refused.output());
