@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Finds out whether libvirt can run the installed hook, and the hook the root helper, by starting a paused throw-away domain.
 /// Only this shows what AppArmor or SELinux allow on this host.
@@ -22,8 +22,21 @@ public final class HookTrial {
     /// libvirt reloads its hooks in the background.
     private static final int ATTEMPTS = 4;
 
-    /// The words by which the hook says that the helper was too slow. libvirt's own are in the host's language.
-    private static final String TIMEOUT = "has not handled";
+    /// How the hook's messages begin. libvirt's own are in the host's language.
+    private static final String TIMEOUT = "Systole's helper has not handled";
+
+    private static final String HELPER_ERROR = "Systole's helper says:";
+
+    /// The result of a trial.
+    sealed interface Result {
+        record Passed() implements Result {}
+
+        /// libvirt can't run the script, so no guest would start.
+        record Refused(String error) implements Result {}
+
+        /// The script runs, so only guests with a state copy are affected.
+        record HelperFailed(String error) implements Result {}
+    }
 
     private static final String DOMAIN =
             """
@@ -63,10 +76,8 @@ public final class HookTrial {
         if (answer.exitCode() != 0) throw new IOException("virsh: " + lastError(answer));
     }
 
-    /// Returns libvirt's error if it can't run the hook, and empty if it can.
-    ///
-    /// @throws IOException if that stays unknown
-    Optional<String> run() throws IOException {
+    /// @throws IOException if the result stays unknown
+    Result run() throws IOException {
         HelperDirectories.write(definition, DOMAIN);
         Files.deleteIfExists(reached);
         String error = "libvirt ignores " + StateCopy.HOOK;
@@ -80,22 +91,27 @@ public final class HookTrial {
                 answer = virsh("create", "--paused", "--autodestroy", definition.toString());
             } catch (IOException slow) {
                 // QEMU starts after the hook, and may take long on a busy host.
-                if (FileErrors.exists(reached)) return Optional.empty();
+                if (FileErrors.exists(reached)) return new Result.Passed();
                 throw slow;
             }
             if (answer.errors().contains(TIMEOUT))
                 throw new IOException("the trial of the hook took too long");
+            if (answer.errors().contains(HELPER_ERROR))
+                return new Result.HelperFailed(errorsAfter(HELPER_ERROR, answer));
             if (answer.errors().contains(StateCopy.HOOK))
-                return Optional.of(
-                        answer.errors()
-                                .replaceFirst("(?s).* begin -\\)", "")
-                                .replaceAll("\\s+", " ")
-                                .strip());
+                return new Result.Refused(errorsAfter(" begin -)", answer));
             // If QEMU fails after that, the hook is not the cause.
-            if (FileErrors.exists(reached)) return Optional.empty();
+            if (FileErrors.exists(reached)) return new Result.Passed();
             if (answer.exitCode() != 0) error = "virsh: " + lastError(answer);
         }
         throw new IOException(error);
+    }
+
+    private static String errorsAfter(String words, Programs.Result answer) {
+        return answer.errors()
+                .replaceFirst("(?s).*" + Pattern.quote(words), "")
+                .replaceAll("\\s+", " ")
+                .strip();
     }
 
     private static String lastError(Programs.Result answer) {

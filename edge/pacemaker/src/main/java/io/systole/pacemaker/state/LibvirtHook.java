@@ -38,6 +38,7 @@ public final class LibvirtHook {
     private final Path reserved;
     private final Path refusal;
     private volatile String lastFailure = "it is not installed yet";
+    private volatile Optional<String> helperFailure = Optional.empty();
     private volatile Instant lastAttempt = Instant.EPOCH;
 
     /// @param root   the directory that holds `etc`, `run` and `var`
@@ -59,10 +60,10 @@ public final class LibvirtHook {
                 : Optional.empty();
     }
 
-    /// Returns why this host has no hook, or empty if it has one.
+    /// Returns why this host has no hook that works, or empty if it has one.
     public Optional<String> absence() throws IOException {
         return isInstalled()
-                ? Optional.empty()
+                ? helperFailure
                 : refusal().or(() -> Optional.of("libvirt has no hook: " + lastFailure));
     }
 
@@ -104,8 +105,11 @@ public final class LibvirtHook {
     public void require() throws IOException {
         Files.deleteIfExists(reserved);
         boolean isInstalled = isInstalled();
-        if (isInstalled ? isCurrent() && isRecent(passed, TRIAL_LIFETIME) : refusal().isPresent())
+        if (isInstalled && isCurrent() && isRecent(passed, TRIAL_LIFETIME)) {
+            helperFailure = Optional.empty(); // another process may have repeated the trial
             return;
+        }
+        if (!isInstalled && refusal().isPresent()) return;
         if (isWithin(RETRY, lastAttempt)) return;
         lastAttempt = Instant.now();
         if (isInstalled) Thread.ofPlatform().daemon().start(this::attempt);
@@ -135,7 +139,7 @@ public final class LibvirtHook {
         return isInstalled() && !Files.isSymbolicLink(hook) && Files.mismatch(hook, script) < 0;
     }
 
-    /// A hook that was there stays if the trial has no result, because guests rely on it.
+    /// A hook that was there stays unless libvirt refuses it, because guests rely on it.
     private Path placeAndTry() throws IOException {
         boolean keeps = isInstalled();
         if (keeps) place();
@@ -143,18 +147,26 @@ public final class LibvirtHook {
         try {
             Files.deleteIfExists(passed);
             place();
-            Optional<String> refused = trial.run();
-            keeps = refused.isEmpty();
-            if (refused.isPresent()) {
-                String cause =
-                        "libvirt may not run the hook %s: %s"
-                                .formatted(StateCopy.HOOK, refused.get());
-                HelperDirectories.write(refusal, cause + "\n");
-                throw new IOException(cause);
+            switch (trial.run()) {
+                case HookTrial.Result.Passed _ -> keeps = true;
+                case HookTrial.Result.HelperFailed(String error) -> {
+                    String cause = "the hook %s fails: %s".formatted(StateCopy.HOOK, error);
+                    helperFailure = Optional.of(cause);
+                    Files.deleteIfExists(refusal);
+                    throw new IOException(cause);
+                }
+                case HookTrial.Result.Refused(String error) -> {
+                    keeps = false;
+                    String cause =
+                            "libvirt may not run the hook %s: %s".formatted(StateCopy.HOOK, error);
+                    HelperDirectories.write(refusal, cause + "\n");
+                    throw new IOException(cause);
+                }
             }
         } finally {
             if (!keeps) Files.deleteIfExists(hook);
         }
+        helperFailure = Optional.empty();
         Files.deleteIfExists(refusal);
         HelperDirectories.write(passed, "");
         return hook;

@@ -67,7 +67,7 @@ class HookScriptTest {
         assertEquals(OURS + "\n", Files.readString(directory.resolve("helper.input")));
         assertTrue(!hook("prepare", OURS, "/nowhere", 60).startsWith("0"), "there is no timeout");
         helper("echo 'It is lost.' >&2; exit 1");
-        assertEquals("1 It is lost.", hook("prepare", 60));
+        assertEquals("1 Systole's helper says: It is lost.", hook("prepare", 60));
     }
 
     @Test
@@ -80,6 +80,6 @@ class HookScriptTest {
     @Test
     void aStopDoesNotWaitForASlowSave() throws Exception {
         helper("echo 'It is slow.' >&2; while [ -e \"$0\" ]; do sleep 0.1; done");
-        assertEquals("1 It is slow.", hook("release", 600));
+        assertEquals("1 Systole's helper says: It is slow.", hook("release", 600));
     }
 }

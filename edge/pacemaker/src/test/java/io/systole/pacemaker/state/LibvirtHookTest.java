@@ -31,6 +31,7 @@ class LibvirtHookTest {
     private boolean isForbidden;
     private boolean isLibvirtDown;
     private boolean isQemuSlow;
+    private boolean isHelperBroken;
     private boolean hasFoundHook;
     private int starts;
 
@@ -58,6 +59,12 @@ class LibvirtHookTest {
                         1,
                         "",
                         "error: Hook script execution failed: Child process (%s trial prepare begin -) unexpected exit status 126: Permission denied"
+                                .formatted(StateCopy.HOOK));
+            if (isHelperBroken)
+                return new Programs.Result(
+                        1,
+                        "",
+                        "error: Hook script execution failed: Child process (%s trial prepare begin -) unexpected exit status 1: Systole's helper says: Out of memory"
                                 .formatted(StateCopy.HOOK));
             try {
                 new HookTrial(this::run, root)
@@ -113,6 +120,31 @@ class LibvirtHookTest {
         hook().require();
         isLibvirtDown = true;
         assertThrows(IOException.class, hook()::test);
+        assertEquals(Optional.empty(), hook().absence());
+    }
+
+    @Test
+    void aFailureOfTheHelperIsReportedAndRemovesNoHook() throws IOException {
+        LibvirtHook service = hook();
+        service.install();
+        isHelperBroken = true;
+        assertThrows(IOException.class, service::test);
+        assertTrue(Files.exists(file));
+        assertTrue(service.absence().orElseThrow().endsWith("fails: Out of memory"));
+
+        isHelperBroken = false;
+        hook().test();
+        service.require();
+        assertEquals(Optional.empty(), service.absence());
+    }
+
+    @Test
+    void aFirstHookIsTriedAgainAfterAFailureOfTheHelper() throws IOException {
+        isHelperBroken = true;
+        hook().require();
+        assertFalse(Files.exists(file));
+        isHelperBroken = false;
+        hook().require();
         assertEquals(Optional.empty(), hook().absence());
     }
 
