@@ -13,9 +13,10 @@
 #   $notes/ending                     the process ids of scheduler, controller and attribute daemon
 notes=/run/systole-exchange
 
-# Prints the process ids of a daemon of this host, not those in containers.
+# Prints the process ids of a daemon of this host, not those in containers. Any user can give a program such a name.
 running() { # systole|stock|controller|attributes|pacemakerd
     self=$(readlink /proc/self/ns/pid)
+    users="$(id -u)|$(id -u hacluster 2>/dev/null || echo 0)"
     for process in /proc/[0-9]*; do
         name=
         { read -r name <"$process/comm"; } 2>/dev/null || true
@@ -28,6 +29,7 @@ running() { # systole|stock|controller|attributes|pacemakerd
             systole:java) tr '\0' ' ' 2>/dev/null <"$process/cmdline" | grep -q -- '-jar [^ ]*/systole-schedulerd.jar' || continue ;;
             *) continue ;;
         esac
+        grep -qsE "^Uid:[[:space:]]($users)[[:space:]]" "$process/status" || continue
         if [ "$(readlink "$process/ns/pid")" = "$self" ]; then echo "${process#/proc/}"; fi
     done
 }
