@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -25,6 +26,9 @@ final class MachineCluster implements AutoCloseable {
     static final Duration POLL = Duration.ofSeconds(3);
 
     private static final String SERVER = "nas";
+
+    /// Hosts take the cores in turn, also those of different tests. The server is mostly idle.
+    private static final AtomicInteger NEXT_CORE = new AtomicInteger();
 
     private final Hosts hardware;
     private final PowerSwitch power;
@@ -64,7 +68,8 @@ final class MachineCluster implements AutoCloseable {
     }
 
     private void boot() throws IOException {
-        for (Host host : hardware.all()) machines.add(Machine.switchOn(host));
+        int core = NEXT_CORE.getAndAdd((int) hardware.all().stream().filter(it -> !it.name().equals(SERVER)).count());
+        for (Host host : hardware.all()) machines.add(Machine.switchOn(host, core++));
         String names =
                 machines.stream().map(it -> it.address() + " " + it + "\n").collect(joining());
         sideBySide(

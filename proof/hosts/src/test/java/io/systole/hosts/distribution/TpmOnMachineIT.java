@@ -31,6 +31,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
         disabledReason = "not requested: -Dit.test=TpmOnMachineIT runs it")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TpmOnMachineIT {
+    private static final String TRY_HOOK = "/usr/lib/systole/helper try-hook";
+
     private static MachineCluster cluster;
     private static Machine host;
     private static ConfinedLibvirt libvirt;
@@ -84,18 +86,18 @@ class TpmOnMachineIT {
             cluster.untilSays(
                     "doctor",
                     answer ->
-                            answer.lines()
-                                    .anyMatch(it ->
-                                            it.contains(withTpm.toString())
-                                                    && it.contains("hook")));
+                            answer.contains("kvm1 can't keep the TPM state")
+                                    && answer.contains("Permission denied")
+                                    && answer.contains(TRY_HOOK));
             assertEquals("", libvirt.hook());
             libvirt.assertUnharmed(foreign);
             withTpm.assertRuns(host, 2);
         } finally {
             libvirt.allowHooks();
         }
-        host.run("systole edit --sync");
-        assertEquals("regular file", libvirt.hook());
+        host.run(TRY_HOOK);
+        cluster.untilSays("doctor", answer -> !answer.contains("hook"));
+        until("the hook is back", POLL, () -> libvirt.hook().equals("regular file"));
     }
 
     @Test

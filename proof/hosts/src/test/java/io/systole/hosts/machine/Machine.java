@@ -27,8 +27,9 @@ public final class Machine {
     }
 
     /// Returns at once. The machine answers when it has booted.
-    public static Machine switchOn(Host hardware) throws IOException {
-        int core = hardware.number() % Runtime.getRuntime().availableProcessors();
+    ///
+    /// @param core any number; machines with consecutive ones run on different cores
+    public static Machine switchOn(Host hardware, int core) throws IOException {
         Process kernel =
                 hardware.start(
                         "bash",
@@ -38,7 +39,7 @@ public final class Machine {
                         IMAGE.toString(),
                         hardware.name(),
                         addressOn(hardware),
-                        String.valueOf(core));
+                        String.valueOf(core % Runtime.getRuntime().availableProcessors()));
         return new Machine(hardware, kernel);
     }
 
