@@ -21,6 +21,9 @@ import java.util.function.Function;
 public final class SshHosts implements DomainHosts {
     private static final int BASE_SECONDS = 60;
 
+    /// A trial of the hook starts a domain, and has limits of its own, which must end it first.
+    private static final int TRIAL_SECONDS = 120;
+
     private final Function<NodeName, List<String>> shell;
 
     /// @param shell the command that starts `sh` on a host
@@ -83,7 +86,10 @@ public final class SshHosts implements DomainHosts {
     }
 
     private static int seconds(List<Call> calls) {
-        return BASE_SECONDS + calls.size();
+        boolean hasTrial =
+                calls.stream()
+                        .anyMatch(it -> it.verb() == Verb.TRY_HOOK || it.verb() == Verb.INSTALL_HOOK);
+        return BASE_SECONDS + calls.size() + (hasTrial ? TRIAL_SECONDS : 0);
     }
 
     private static String encoded(String text) {
