@@ -22,7 +22,7 @@ final class NewClusterPage {
                         .replace("passwd hacluster", "echo hacluster:secret | chpasswd")
                         .replace("-u hacluster", "-u hacluster -p secret --request-timeout=600")
                         // A busy machine may not answer for many seconds.
-                        .replace("--start", "totem token=30000 --request-timeout=600 --start")
+                        .replace("--start", "totem token=30000 --start")
                         .replace("--wait", "--wait=600")
                         // The simulated board does not answer ipmitool's question for its ciphers.
                         .replace("SECRET", "secret cipher=3")
