@@ -192,7 +192,8 @@ public final class ClusterSetup {
     }
 
     /// Two options are set for the tests: otherwise a new cluster would wait 20 s for a coordinator (dc-deadtime), and run one
-    /// operation at a time on a machine as busy as this one (load-threshold).
+    /// operation at a time on a machine as busy as this one (load-threshold). The wait must still let the schedulers start: a
+    /// coordinator without one repeats the join a hundred times a second, and the cluster then needs half a minute to settle.
     private String firstDocument() {
         var parts = new ArrayList<>(fencing.devices(names));
         if (isTextbook) parts.addAll(Textbook.parts(groupMember));
@@ -202,7 +203,7 @@ public final class ClusterSetup {
           <configuration>
             <crm_config>
               <cluster_property_set id="options">
-                <nvpair id="dc-deadtime" name="dc-deadtime" value="2s"/>
+                <nvpair id="dc-deadtime" name="dc-deadtime" value="10s"/>
                 <nvpair id="load-threshold" name="load-threshold" value="10000%%"/>
                 <nvpair id="stonith-enabled" name="stonith-enabled" value="%1$s"/>
                 <nvpair id="scheduling-policy" name="scheduling-policy" value="continuity"/>

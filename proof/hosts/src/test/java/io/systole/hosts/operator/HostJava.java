@@ -12,9 +12,9 @@ import java.util.List;
 
 /// Runs programs of this build on a host, whose language is German.
 final class HostJava {
-    private static final String CACHE = "/opt/operator/classes.jsa";
+    private static final String CACHE = "/opt/operator/classes.aot";
     private static final Path SAVED_CACHE =
-            Path.of(System.getProperty("systole.home"), "proof/hosts/target/classes.jsa");
+            Path.of(System.getProperty("systole.home"), "proof/hosts/target/classes.aot");
 
     private static boolean isCacheSaved;
 
@@ -35,7 +35,7 @@ final class HostJava {
             if (!Files.exists(Path.of(host.disk() + place))) host.receive(path, place);
             entries.add(place);
         }
-        // A class data archive covers the jars before the first directory.
+        // The AOT cache covers the jars before the first directory.
         entries.sort(Comparator.comparing(it -> !it.endsWith(".jar")));
         var java = new HostJava(String.join(File.pathSeparator, entries));
         if (!Files.exists(Path.of(host.disk() + CACHE)))
@@ -43,7 +43,7 @@ final class HostJava {
         return java;
     }
 
-    /// Halves the start of each command. It is made once, and only if the build has compressed the command line as a jar.
+    /// Shortens the start of each program. It is made once, and only if the build has compressed the command line as a jar.
     private static synchronized void provideCache(Host host, List<String> jars) {
         if (isCacheSaved) host.receive(SAVED_CACHE, CACHE);
         else if (jars.stream().anyMatch(it -> it.contains("systole-cli"))) {
@@ -54,7 +54,7 @@ final class HostJava {
                     String.join(
                                     " ",
                                     command(
-                                            "-XX:ArchiveClassesAtExit=" + CACHE,
+                                            "-XX:AOTCacheOutput=" + CACHE,
                                             String.join(File.pathSeparator, jars),
                                             CommandTraining.class))
                             + " /tmp/office.xml");
@@ -65,7 +65,7 @@ final class HostJava {
 
     /// The command that starts it.
     List<String> program(Class<?> main) {
-        return command("-XX:SharedArchiveFile=" + CACHE, classes, main);
+        return command("-XX:AOTCache=" + CACHE, classes, main);
     }
 
     private static List<String> command(String cache, String classes, Class<?> main) {
@@ -77,7 +77,12 @@ final class HostJava {
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:CompileThresholdScaling=5",
                 "-XX:+UseSerialGC",
+                "-XX:+UseTransparentHugePages",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-AOTAdapterCaching",
+                "-XX:-AOTStubCaching",
                 "-Xmx512m",
                 "-Xlog:disable",
                 cache,
