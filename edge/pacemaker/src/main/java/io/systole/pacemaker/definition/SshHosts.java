@@ -88,7 +88,8 @@ public final class SshHosts implements DomainHosts {
     private static int seconds(List<Call> calls) {
         boolean hasTrial =
                 calls.stream()
-                        .anyMatch(it -> it.verb() == Verb.TRY_HOOK || it.verb() == Verb.INSTALL_HOOK);
+                        .anyMatch(
+                                it -> it.verb() == Verb.TRY_HOOK || it.verb() == Verb.INSTALL_HOOK);
         return BASE_SECONDS + calls.size() + (hasTrial ? TRIAL_SECONDS : 0);
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @EnabledIfSystemProperty(
         named = "it.test",
         matches = ".*Machine.*",
-        disabledReason = "not requested: -Dit.test=PackageOnMachineIT runs it")
+        disabledReason = "not requested: .ci/run machines runs it")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PackageOnMachineIT {
     /// Its package links the hook to a file that AppArmor does not let libvirt run.

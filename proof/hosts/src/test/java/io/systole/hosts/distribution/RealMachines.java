@@ -20,7 +20,7 @@ final class RealMachines implements ExecutionCondition {
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         if (!Files.exists(Machine.IMAGE.resolve("made-by")))
-            return disabled("machines need an image: run proof/hosts/make-machine-image as root");
+            return disabled("machines need an image: run .ci/run machines as root");
         if (!Hosts.tree().equals(Path.of("/")))
             return disabled("machines have Debian 13 anyway: run this test without on-debian-13");
         try {

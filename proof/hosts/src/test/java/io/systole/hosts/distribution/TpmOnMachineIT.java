@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @EnabledIfSystemProperty(
         named = "it.test",
         matches = ".*Machine.*",
-        disabledReason = "not requested: -Dit.test=TpmOnMachineIT runs it")
+        disabledReason = "not requested: .ci/run machines runs it")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TpmOnMachineIT {
     private static final String TRY_HOOK = "/usr/lib/systole/helper try-hook";

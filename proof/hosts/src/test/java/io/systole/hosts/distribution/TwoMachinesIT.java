@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @EnabledIfSystemProperty(
         named = "it.test",
         matches = ".*Machine.*",
-        disabledReason = "not requested: -Dit.test=TwoMachinesIT runs it")
+        disabledReason = "not requested: .ci/run machines runs it")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TwoMachinesIT {
     private static MachineCluster cluster;
