@@ -68,13 +68,10 @@ final class MachineCluster implements AutoCloseable {
     }
 
     private void boot() throws IOException {
-        int core =
-                NEXT_CORE.getAndAdd(
-                        (int)
-                                hardware.all().stream()
-                                        .filter(it -> !it.name().equals(SERVER))
-                                        .count());
-        for (Host host : hardware.all()) machines.add(Machine.switchOn(host, core++));
+        for (Host host : hardware.all()) {
+            int core = host.name().equals(SERVER) ? 0 : NEXT_CORE.getAndIncrement();
+            machines.add(Machine.switchOn(host, core));
+        }
         String names =
                 machines.stream().map(it -> it.address() + " " + it + "\n").collect(joining());
         sideBySide(
