@@ -43,6 +43,15 @@ class ResourceApiTest {
     }
 
     @Test
+    void theTimeoutOfACheckIsReadAsANumber() throws Exception {
+        String path = "/v1/service-checks/mail";
+        server.expect(422, "from 1s to 1h", "PUT", path, "{'spec': 'agent', 'timeout': 7200}");
+        server.expect(409, "has not reported", "PUT", path, "{'spec': 'agent', 'timeout': 60}");
+        server.expect(400, "must be a number", "PUT", path, "{'spec': 'agent', 'timeout': 'x'}");
+        server.expect(400, "out of range", "PUT", path, "{'spec': 'agent', 'timeout': 1e30}");
+    }
+
+    @Test
     void aCheckThatCouldBeACommandIsRefused() throws Exception {
         server.expect(
                 422,

@@ -79,14 +79,8 @@ public final class RecordReader {
             if (it.getRawType() == Map.class) return map(value, part, name);
         }
         if (type == OptionalLong.class)
-            return value instanceof Number it
-                    ? OptionalLong.of(it.longValue())
-                    : OptionalLong.empty();
-        if (type == boolean.class) {
-            if (value == null) return false;
-            if (value instanceof Boolean) return value;
-            throw new MalformedJson("'%s' must be true or false.".formatted(name));
-        }
+            return value == null ? OptionalLong.empty() : OptionalLong.of(integer(value, name));
+        if (type == boolean.class && value == null) return false;
         if (value == null) throw new MalformedJson("'%s' is missing.".formatted(name));
         return single(value, (Class<?>) type, name);
     }
@@ -94,15 +88,16 @@ public final class RecordReader {
     private Object single(Object value, Class<?> type, String name) throws MalformedJson {
         if (type.isRecord() && type != NodeName.class)
             return record(value, type.asSubclass(Record.class), "'" + name + "'");
-        if (type == int.class
-                || type == long.class
-                || type == double.class
-                || type == Double.class) {
-            if (!(value instanceof Number number))
-                throw new MalformedJson("'%s' must be a number.".formatted(name));
-            if (type == int.class) return number.intValue();
-            if (type == long.class) return number.longValue();
-            return number.doubleValue();
+        if (type == boolean.class || type == Boolean.class) {
+            if (value instanceof Boolean) return value;
+            throw new MalformedJson("'%s' must be true or false.".formatted(name));
+        }
+        if (type == double.class || type == Double.class) return number(value, name).doubleValue();
+        if (type == long.class || type == Long.class) return integer(value, name);
+        if (type == int.class || type == Integer.class) {
+            long integer = integer(value, name);
+            if (integer != (int) integer) throw outOfRange(name);
+            return (int) integer;
         }
         if (!(value instanceof String text))
             throw new MalformedJson("'%s' must be a text.".formatted(name));
@@ -110,6 +105,22 @@ public final class RecordReader {
         if (type == NodeName.class) return new NodeName(text);
         if (type == Instant.class) return time(text, name);
         return constant(text, type, name);
+    }
+
+    private static Number number(Object value, String name) throws MalformedJson {
+        if (value instanceof Number number) return number;
+        throw new MalformedJson("'%s' must be a number.".formatted(name));
+    }
+
+    /// Drops a fraction.
+    private static long integer(Object value, String name) throws MalformedJson {
+        Number number = number(value, name);
+        if (Math.abs(number.doubleValue()) > (double) Long.MAX_VALUE) throw outOfRange(name);
+        return number.longValue();
+    }
+
+    private static MalformedJson outOfRange(String name) {
+        return new MalformedJson("'%s' is out of range.".formatted(name));
     }
 
     private static Instant time(String text, String name) throws MalformedJson {
