@@ -29,6 +29,7 @@
     <module>core/control</module>
     <module>edge/simulated</module>
     <module>edge/pacemaker</module>
+    <module>edge/host</module>
     <module>edge/http</module>
     <module>app/schedulerd</module>
     <module>app/operator</module>
@@ -156,6 +157,11 @@
       <dependency>
         <groupId>io.systole</groupId>
         <artifactId>systole-pacemaker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.systole</groupId>
+        <artifactId>systole-host</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

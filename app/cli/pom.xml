@@ -49,6 +49,10 @@
       <groupId>io.systole</groupId>
       <artifactId>systole-pacemaker</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-host</artifactId>
+    </dependency>
     <!-- `systole dev` serves its cluster, too. -->
     <dependency>
       <groupId>io.systole</groupId>

@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
+      <artifactId>systole-host</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
       <artifactId>systole-http</artifactId>
     </dependency>
     <dependency>

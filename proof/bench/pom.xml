@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
+      <artifactId>systole-host</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
       <artifactId>systole-simulated</artifactId>
     </dependency>
     <dependency>

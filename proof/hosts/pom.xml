@@ -45,6 +45,11 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
+      <artifactId>systole-host</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
       <artifactId>systole-operator</artifactId>
       <scope>test</scope>
     </dependency>

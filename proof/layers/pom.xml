@@ -58,6 +58,11 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
+      <artifactId>systole-host</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
       <artifactId>systole-schedulerd</artifactId>
       <scope>test</scope>
     </dependency>

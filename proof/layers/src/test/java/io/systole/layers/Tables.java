@@ -22,10 +22,11 @@ final class Tables {
                     control    | model cib transition scheduler simulator
                     simulated  | model cib transition scheduler simulator control
                     pacemaker  | model cib transition scheduler control
+                    host       | model cib scheduler control pacemaker
                     http       | model cib scheduler control
                     schedulerd | model cib transition scheduler control pacemaker
-                    operator   | model cib scheduler control pacemaker http
-                    cli        | model cib transition scheduler simulator control simulated pacemaker http
+                    operator   | model cib scheduler control pacemaker host http
+                    cli        | model cib transition scheduler simulator control simulated pacemaker host http
                     """);
 
     /// The core modules, for which the rules of `CoreRules` hold as well.
@@ -142,14 +143,22 @@ final class Tables {
                             tools    | libqb wire
                             handover | tools
                             watch    | libqb wire
-                            xen      | tools
-                            facts    | tools xen
-                            definition| tools
-                            migration| tools xen facts definition
-                            state    | tools
-                            helper   | tools definition state
-                            live     | libqb wire tools watch migration xen definition
+                            reports  | tools handover
+                            live     | libqb wire tools watch reports
                             journal  | watch
+                            """),
+                    Table.of(
+                            "host",
+                            """
+                            files      |
+                            protocol   |
+                            ssh        |
+                            xen        | protocol
+                            facts      | files xen
+                            definition | protocol
+                            migration  | files protocol xen facts
+                            state      | files
+                            helper     | files protocol ssh state
                             """),
                     Table.of(
                             "http",
@@ -205,7 +214,8 @@ final class Tables {
                     simulator  | . remedy audit
                     control    | . secret quorum definition edit report view workflow access text xen migration facts history load status why vm request plan execution comparison review diagnosis balance output
                     http       | . json client
-                    pacemaker  | libqb wire archive tools handover watch facts definition migration helper xen live journal
+                    pacemaker  | libqb wire archive tools handover watch reports live journal
+                    host       | files protocol ssh xen facts definition migration helper
                     """);
 
     /// Exported packages that only some modules may use: the package, then these modules.
@@ -213,7 +223,7 @@ final class Tables {
             Table.of(
                     "restricted packages",
                     """
-                    cib.xml        | simulator control simulated pacemaker http schedulerd cli
+                    cib.xml        | simulator control simulated pacemaker host http schedulerd cli
                     cib.validation | simulator control http schedulerd operator cli
                     cib.patch      | control pacemaker http operator cli
                     transition.xml | simulator pacemaker schedulerd cli

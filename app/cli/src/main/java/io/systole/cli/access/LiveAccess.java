@@ -8,6 +8,7 @@ import io.systole.control.execution.ClusterTime;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
+import io.systole.host.ssh.SshHosts;
 import io.systole.http.client.LocalServer;
 import io.systole.http.client.OutputRequest;
 import io.systole.model.NodeName;
@@ -41,7 +42,9 @@ public final class LiveAccess implements ClusterAccess {
             // Pacemaker's own scheduler ignores the policy in the CIB.
             boolean isStock = isStockDeciding();
             return new OperatedCluster(
-                    LiveCluster.connect().guardedBy(user::checkMayChange),
+                    LiveCluster.connect()
+                            .guardedBy(user::checkMayChange)
+                            .reachingHostsBy(SshHosts::from),
                     new RealTime(user),
                     named -> isStock ? Policy.PACEMAKER : named.orElse(Policy.PACEMAKER));
         } catch (ToolException failure) {

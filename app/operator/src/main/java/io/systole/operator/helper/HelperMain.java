@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.ParseResult;
-import io.systole.pacemaker.helper.HelperService;
-import io.systole.pacemaker.helper.StateCommands;
-import io.systole.pacemaker.tools.FileErrors;
+import io.systole.host.files.FileErrors;
+import io.systole.host.helper.HelperService;
+import io.systole.host.helper.StateCommands;
 import io.systole.pacemaker.tools.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.systole.operator.helper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.pacemaker.helper.HelperService;
+import io.systole.host.helper.HelperService;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

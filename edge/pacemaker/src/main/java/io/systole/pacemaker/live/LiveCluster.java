@@ -22,16 +22,15 @@ import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
 import io.systole.control.report.TaskFailure;
 import io.systole.model.NodeName;
-import io.systole.pacemaker.definition.SshHosts;
-import io.systole.pacemaker.migration.ReportedMigrations;
-import io.systole.pacemaker.migration.ReportedPrechecks;
+import io.systole.pacemaker.reports.ReportedMigrations;
+import io.systole.pacemaker.reports.ReportedPrechecks;
+import io.systole.pacemaker.reports.ReportedXenDomains;
 import io.systole.pacemaker.tools.CorosyncVotes;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import io.systole.pacemaker.watch.CibWatch;
-import io.systole.pacemaker.xen.ReportedXenDomains;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -45,6 +44,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// The [Cluster] for the real Pacemaker cluster of this host. It reads a live copy of the CIB, and makes changes through
 /// Pacemaker's command-line tools. Thread-safe.
@@ -78,6 +78,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     private final DaemonReportsCache reports = new DaemonReportsCache();
     private final CibWatch watch;
     private volatile Runnable guard = () -> {};
+    private volatile Optional<Function<Optional<NodeName>, DomainHosts>> hosts = Optional.empty();
 
     private LiveCluster(Consumer<CibUpdate> recorder) {
         this.recorder = recorder;
@@ -105,6 +106,12 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     /// @param check runs before each change, fencing and clean-up, and throws to prevent it
     public LiveCluster guardedBy(Runnable check) {
         guard = check;
+        return this;
+    }
+
+    /// @param access given this host's name if it is known, returns the [#domainHosts]
+    public LiveCluster reachingHostsBy(Function<Optional<NodeName>, DomainHosts> access) {
+        hosts = Optional.of(access);
         return this;
     }
 
@@ -332,7 +339,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public Optional<DomainHosts> domainHosts() {
-        return Optional.of(SshHosts.from(thisHost().orElse(Optional.empty())));
+        return hosts.map(it -> it.apply(thisHost().orElse(Optional.empty())));
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.PendingChanges;
+import io.systole.host.ssh.SshHosts;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.journal.Journal;
@@ -54,7 +55,7 @@ final class OperatorProgram {
     }
 
     public static void main(String[] arguments) throws Exception {
-        try (var cluster = LiveCluster.connect()) {
+        try (var cluster = LiveCluster.connect().reachingHostsBy(SshHosts::from)) {
             var program = new OperatorProgram(cluster);
             var in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
             System.out.println("ready");

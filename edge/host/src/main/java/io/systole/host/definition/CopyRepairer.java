@@ -1,0 +1,225 @@
+package io.systole.host.definition;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OperationHistories;
+import io.systole.control.Cluster;
+import io.systole.control.ClusterReply;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.facts.CopyReport;
+import io.systole.control.facts.CopyReport.State;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.TaskStatus;
+import io.systole.control.report.VmFinding;
+import io.systole.host.protocol.RootHelper;
+import io.systole.model.ExitCode;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A task of `systoled` that fetches this host's missing or outdated copies of VM definitions from other hosts, and records in
+/// the CIB whether the copies are current. It covers only managed definitions, which have a version in the CIB. Not thread-safe.
+public final class CopyRepairer {
+    /// The pause between two calls of [#update].
+    public static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /// The pause before a fetch is repeated: `RETRY` for a missing or older copy, `RARE_RETRY` for an edited or unnumbered one.
+    private static final Duration RETRY = Duration.ofSeconds(10);
+
+    private static final Duration RARE_RETRY = Duration.ofMinutes(5);
+
+    /// Copies are fetched in batches, so that a new host can start the first VMs soon.
+    private static final int BATCH = 50;
+
+    private record Attempt(DefinitionVersion version, State state, String peers, Instant at) {}
+
+    private final NodeName host;
+    private final Cluster cluster;
+    private final NoteWriter writer;
+    private final InstantSource clock;
+    private final TaskStatus status;
+    private final Consumer<String> log;
+    private final Map<String, Attempt> attempts = new HashMap<>();
+
+    private Map<String, DefinitionNotes> notes = Map.of();
+    private @Nullable Element configuration;
+    private Instant scannedAt = Instant.EPOCH;
+    private List<CopyReport> lastReports = List.of();
+    private String error = "";
+    private volatile List<PrecheckResult> findings = List.of();
+
+    public CopyRepairer(
+            NodeName host,
+            Cluster cluster,
+            RootHelper helper,
+            InstantSource clock,
+            TaskStatus status,
+            Consumer<String> log) {
+        this.host = host;
+        this.cluster = cluster;
+        this.writer = new NoteWriter(host, cluster, helper);
+        this.clock = clock;
+        this.status = status;
+        this.log = log;
+    }
+
+    /// Returns the findings of the last scan. Any thread may call this.
+    public List<PrecheckResult> findings() {
+        return findings;
+    }
+
+    /// Call this periodically while the CIB is up to date.
+    public void update() {
+        Element document = cluster.document();
+        if (!writer.isOnline(document)) return;
+        Element present = document.child("configuration").orElse(document);
+        Map<String, DefinitionNotes> before = notes;
+        if (present != configuration) notes = DefinitionNotes.all(document);
+        configuration = present;
+        if (notes.equals(before) && isWithin(INTERVAL, scannedAt)) return;
+        scannedAt = clock.instant();
+        try {
+            repair();
+            status.succeeded();
+        } catch (IOException failure) {
+            status.failed(
+                    "This host's definitions can't be brought up to date (%s)."
+                            .formatted(failure.getMessage()),
+                    "Root must reach the other hosts by ssh without a prompt. `systole edit --sync` on another host copies them, too.");
+        }
+    }
+
+    private boolean isWithin(Duration time, Instant since) {
+        return Duration.between(since, clock.instant()).abs().compareTo(time) < 0;
+    }
+
+    private DefinitionVersion version(String vm) {
+        return notes.getOrDefault(vm, DefinitionNotes.NONE).version().orElseThrow();
+    }
+
+    private List<CopyReport> ask(String verb, Stream<String> first, List<String> vms)
+            throws IOException {
+        if (vms.isEmpty()) return List.of();
+        List<String> answer =
+                writer.ask(
+                        verb,
+                        Stream.concat(
+                                first, vms.stream().map(it -> NoteWriter.word(it, version(it)))));
+        if (verb.equals("fetch"))
+            error =
+                    answer.stream()
+                            .filter(it -> it.startsWith("* "))
+                            .findFirst()
+                            .orElse("* no host that is online has it")
+                            .substring(2);
+        return answer.stream().flatMap(it -> CopyReport.parse(it).stream()).toList();
+    }
+
+    private void repair() throws IOException {
+        List<String> managed =
+                notes.entrySet().stream()
+                        .filter(it -> it.getValue().version().isPresent())
+                        .map(Map.Entry::getKey)
+                        .toList();
+        var reports = new LinkedHashMap<String, CopyReport>();
+        ask("copies", Stream.empty(), managed).forEach(it -> reports.put(it.vm(), it));
+        // Whoever wrote a newer copy is usually about to record it in the CIB.
+        recordInCib(
+                reports.values().stream()
+                        .filter(it -> it.state() != State.NEWER || lastReports.contains(it))
+                        .toList());
+        lastReports = List.copyOf(reports.values());
+        reports.values().stream()
+                .filter(it -> !it.needsFetch())
+                .forEach(it -> attempts.remove(it.vm()));
+        String peers = writer.peers();
+        List<CopyReport> due = reports.values().stream().filter(it -> isDue(it, peers)).toList();
+        due.forEach(it ->
+                attempts.put(
+                        it.vm(),
+                        new Attempt(version(it.vm()), it.state(), peers, clock.instant())));
+        for (List<CopyReport> batch : due.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+            List<CopyReport> fetched =
+                    ask("fetch", Stream.of(peers), batch.stream().map(CopyReport::vm).toList());
+            fetched.forEach(it -> reports.put(it.vm(), it));
+            recordInCib(fetched.stream().filter(it -> it.state() != State.NEWER).toList());
+            cleanUpRepaired(
+                    fetched.stream().filter(it -> !it.needsFetch()).map(CopyReport::vm).toList());
+        }
+        findings =
+                reports.values().stream()
+                        .filter(it -> it.state() == State.EDITED)
+                        .<PrecheckResult>map(it ->
+                                new PrecheckResult.Found(it.vm(), VmFinding.Kind.COPY_EDITED, ""))
+                        .toList();
+        List<String> lacking =
+                reports.values().stream()
+                        .filter(it -> it.needsFetch() && isNeeded(it.state()))
+                        .map(CopyReport::vm)
+                        .toList();
+        if (!lacking.isEmpty())
+            throw new IOException("that of %s: %s".formatted(NameList.and(lacking), error));
+    }
+
+    private static boolean isNeeded(State state) {
+        return state == State.MISSING || state == State.OLDER;
+    }
+
+    private boolean isDue(CopyReport report, String peers) {
+        Attempt last = attempts.get(report.vm());
+        return report.needsFetch()
+                && (last == null
+                        || !last.equals(
+                                new Attempt(version(report.vm()), report.state(), peers, last.at))
+                        || !isWithin(isNeeded(report.state()) ? RETRY : RARE_RETRY, last.at));
+    }
+
+    /// Records the reports in the CIB. A report counts only for the version with which the copy was compared.
+    private void recordInCib(List<CopyReport> reports) throws IOException {
+        if (reports.isEmpty()) return;
+        writer.change(document -> {
+            var all = DefinitionNotes.all(document);
+            List<NodeName> others = writer.others();
+            Element changed = document;
+            for (CopyReport report : reports) {
+                DefinitionNotes present = all.getOrDefault(report.vm(), DefinitionNotes.NONE);
+                DefinitionNotes wanted = report.appliedTo(present, host, others);
+                if (!wanted.equals(present)
+                        && present.version().equals(Optional.of(version(report.vm()))))
+                    changed = wanted.in(changed, report.vm());
+            }
+            return changed;
+        });
+    }
+
+    /// Cleans up the histories of the repaired VMs. If the definition was missing, the resource agent has reported "not
+    /// installed", which bans the VM from this host.
+    private void cleanUpRepaired(List<String> repaired) throws IOException {
+        if (repaired.isEmpty()) return;
+        repaired.forEach(attempts::remove);
+        log.accept(
+                "This host has fetched the current definition of %s."
+                        .formatted(NameList.and(repaired)));
+        var histories = OperationHistories.of(cluster.document());
+        for (String vm : repaired)
+            if (histories.entries(host.value(), vm).stream()
+                    .anyMatch(it -> it.exitCode() == ExitCode.NOT_INSTALLED)) {
+                if (cluster.cleanUp(vm, host) instanceof ClusterReply.Refused(var reason))
+                    throw new IOException(reason);
+            }
+    }
+}

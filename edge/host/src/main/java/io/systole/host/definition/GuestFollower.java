@@ -1,0 +1,217 @@
+package io.systole.host.definition;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OutdatedDisk;
+import io.systole.control.CibStore;
+import io.systole.control.definition.DeviceChange;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.edit.EditedDefinitions;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.facts.GuestReport;
+import io.systole.control.facts.GuestTracker;
+import io.systole.control.history.FollowedDisks;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.TaskStatus;
+import io.systole.host.protocol.GuestReportFormat;
+import io.systole.host.protocol.RootHelper;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.reports.PrecheckFormat;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A task of `systoled` that updates a VM's definition when its guest on this host switches to another disk image, as after a
+/// snapshot. Thread-safe.
+///
+/// The change is first noted in the CIB. The note is quick to write, and keeps the VM from starting on the old image. If Systole
+/// manages the definition, the files are then updated and the note is removed.
+public final class GuestFollower {
+    /// The pause between two calls of [#update].
+    public static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /// How long a failure stays unreported, because it may be a restart of libvirt or of the root helper.
+    private static final Duration TOLERATED = Duration.ofSeconds(10);
+
+    private final NodeName host;
+    private final CibStore cluster;
+    private final NoteWriter writer;
+    private final Predicate<String> areCopiesEqual;
+    private final InstantSource clock;
+    private final TaskStatus status;
+    private final Consumer<String> log;
+    private final GuestTracker tracker = new GuestTracker();
+
+    /// The CIB of the last poll, if that poll succeeded and found no outdated disk.
+    private @Nullable Element settledCib;
+
+    private List<String> running = List.of();
+    private List<String> lastAnswer = List.of();
+    private Optional<Instant> failingSince = Optional.empty();
+    private Instant nextAttempt = Instant.EPOCH;
+    private volatile List<PrecheckResult> findings = List.of();
+    private volatile Instant inspectedAt = Instant.EPOCH;
+
+    /// @param areCopiesEqual whether all hosts report the same definition of a VM
+    public GuestFollower(
+            NodeName host,
+            CibStore cluster,
+            RootHelper helper,
+            Predicate<String> areCopiesEqual,
+            InstantSource clock,
+            TaskStatus status,
+            Consumer<String> log) {
+        this.host = host;
+        this.cluster = cluster;
+        this.writer = new NoteWriter(host, cluster, helper);
+        this.areCopiesEqual = areCopiesEqual;
+        this.clock = clock;
+        this.status = status;
+        this.log = log;
+    }
+
+    /// Returns the findings of the last poll.
+    public List<PrecheckResult> findings() {
+        return findings;
+    }
+
+    /// Returns when the root helper has last answered.
+    public Instant inspectedAt() {
+        return inspectedAt;
+    }
+
+    /// Call this periodically while the CIB is up to date.
+    public synchronized void update() {
+        Instant now = clock.instant();
+        if (now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED))) return;
+        try {
+            poll();
+            failingSince = Optional.empty();
+            status.succeeded();
+        } catch (IOException failure) {
+            settledCib = null;
+            failingSince = failingSince.or(() -> Optional.of(now));
+            if (now.isBefore(failingSince.get().plus(TOLERATED))) return;
+            nextAttempt = now.plusSeconds(5);
+            status.failed(
+                    "The definitions do not follow this host's guests (%s)."
+                            .formatted(failure.getMessage()),
+                    "Take no snapshots meanwhile. Check `systole doctor` and `systemctl status %s`."
+                            .formatted(RootHelper.SOCKET));
+        }
+    }
+
+    private void poll() throws IOException {
+        Element document = cluster.document();
+        boolean isKnown = document == settledCib;
+        if (!isKnown) running = writer.isOnline(document) ? mayBeLibvirtVms(document) : List.of();
+        List<String> answer =
+                running.isEmpty() ? List.of() : writer.ask("guests", running.stream());
+        inspectedAt = clock.instant();
+        if (isKnown && answer.equals(lastAnswer)) return;
+        List<GuestReport> reports = GuestReportFormat.parse(answer);
+        var found =
+                new ArrayList<>(
+                        answer.stream().flatMap(it -> PrecheckFormat.parse(it).stream()).toList());
+        var verdicts = new LinkedHashMap<String, GuestTracker.Verdict>();
+        var errors = new ArrayList<String>();
+        try {
+            writer.change(it -> withVerdicts(it, reports, verdicts));
+            tracker.remember(reports);
+        } catch (IOException refused) {
+            // Without the note it is even more urgent to update the files.
+            errors.add("the CIB can't be changed: " + refused.getMessage());
+        }
+        verdicts.values().forEach(it -> found.addAll(it.findings()));
+        findings = List.copyOf(found);
+        for (var it : verdicts.entrySet())
+            try {
+                follow(it.getKey(), it.getValue().notes());
+            } catch (IOException failure) {
+                errors.add(it.getKey() + ": " + failure.getMessage());
+            }
+        if (!errors.isEmpty()) throw new IOException(errors.getFirst());
+        // The other hosts' copies may become equal without a change of the CIB.
+        boolean isSettled =
+                verdicts.values().stream().allMatch(it -> it.notes().outdatedDisks().isEmpty());
+        settledCib = isSettled ? document : null;
+        lastAnswer = answer;
+    }
+
+    /// Returns the resources on this host that may be libvirt VMs, without running the scheduler. The root helper ignores
+    /// non-VMs.
+    private List<String> mayBeLibvirtVms(Element document) {
+        Set<String> here = ActiveOnHost.on(document, host);
+        return ResourceSettings.all(document)
+                .filter(it ->
+                        here.contains(it.id())
+                                && it.attribute("type", "VirtualDomain").equals("VirtualDomain"))
+                .map(Element::id)
+                .toList();
+    }
+
+    /// Fills `verdicts` from the reports, and returns the CIB with the resulting notes.
+    private Element withVerdicts(
+            Element document,
+            List<GuestReport> reports,
+            Map<String, GuestTracker.Verdict> verdicts) {
+        if (reports.isEmpty()) return document;
+        var all = DefinitionNotes.all(document);
+        List<String> edited = EditedDefinitions.awaitingRestart(document);
+        Element changed = document;
+        for (GuestReport report : reports) {
+            String vm = report.vm();
+            DefinitionNotes notes = all.getOrDefault(vm, DefinitionNotes.NONE);
+            var verdict =
+                    tracker.judge(
+                            report, notes, edited.contains(vm), () -> areCopiesEqual.test(vm));
+            verdicts.put(vm, verdict);
+            if (verdict.isEdited())
+                changed = EditedDefinitions.withRestartNeeded(changed, vm, clock.instant());
+            if (!verdict.notes().equals(notes)) changed = verdict.notes().in(changed, vm);
+            if (notes.version().isEmpty() && notes.outdatedDisks().isEmpty())
+                for (OutdatedDisk disk : verdict.notes().outdatedDisks())
+                    log.accept(
+                            "%1$s will not be started again, because %2$s. To update the definition: systole edit %1$s --from-guest"
+                                    .formatted(vm, disk.describe()));
+        }
+        return changed;
+    }
+
+    private void follow(String vm, DefinitionNotes notes) throws IOException {
+        List<OutdatedDisk> disks = notes.outdatedDisks();
+        if (disks.isEmpty() || notes.version().isEmpty()) return;
+        List<String> answer =
+                writer.ask(
+                        "follow",
+                        Stream.concat(
+                                Stream.of(
+                                        writer.peers(), NoteWriter.word(vm, notes.version().get())),
+                                disks.stream().map(it -> DeviceChange.keyOfDisk(it.target()))));
+        DefinitionVersion version = DefinitionVersion.parse(answer.getFirst()).orElseThrow();
+        List<NodeName> lacking = answer.stream().skip(1).map(NodeName::new).toList();
+        String change = FollowedDisks.describe(disks);
+        writer.change(document ->
+                ResourceSettings.with(
+                        DefinitionNotes.of(document, vm)
+                                .withVersion(version, lacking)
+                                .withOutdatedDisks(List.of())
+                                .in(document, vm),
+                        vm,
+                        FollowedDisks.ATTRIBUTE,
+                        change));
+        log.accept("The definition of %s has followed its guest: %s.".formatted(vm, change));
+    }
+}

@@ -1,0 +1,49 @@
+package io.systole.host.facts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.cib.status.HostFact;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Writes this host's [HostFact]s into its transient node attribute. Each change aborts the running transition, so only
+/// differences are written.
+final class FactAttribute {
+    /// In bytes. Linux limits an argument to 128 KiB.
+    private static final int MAX_LENGTH = 100_000;
+
+    /// How long a new value may take to appear in the CIB.
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final PacemakerTools tools;
+    private Optional<String> written = Optional.empty();
+    private Instant writtenAt = Instant.EPOCH;
+
+    FactAttribute(PacemakerTools tools) {
+        this.tools = tools;
+    }
+
+    /// @param facts the most important first
+    /// @param inCib the value that the CIB has
+    void update(List<HostFact> facts, String inCib, Instant now) throws ToolException {
+        String value = HostFact.format(facts);
+        for (int count = facts.size(); value.getBytes(UTF_8).length > MAX_LENGTH; ) {
+            count = count * 9 / 10;
+            value = HostFact.format(facts.subList(0, count));
+        }
+        boolean isKnown = value.equals(written.orElse(inCib));
+        boolean isOnItsWay = Duration.between(writtenAt, now).abs().compareTo(WRITE_TIMEOUT) < 0;
+        if (isKnown && (value.equals(inCib) || isOnItsWay)) return;
+        // When a controller dies, the attribute is erased from the CIB but stays in attrd. Setting
+        // the same value again would have no effect, so attrd must refresh the CIB.
+        if (isKnown) tools.refreshAttributes();
+        if (value.isEmpty()) tools.deleteAttribute(HostFact.ATTRIBUTE);
+        else tools.setAttribute(HostFact.ATTRIBUTE, value);
+        written = Optional.of(value);
+        writtenAt = now;
+    }
+}

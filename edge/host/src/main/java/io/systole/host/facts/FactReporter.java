@@ -1,0 +1,245 @@
+package io.systole.host.facts;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.HostFact;
+import io.systole.control.edit.CibValues;
+import io.systole.control.facts.DefectFinder;
+import io.systole.control.facts.GuestName;
+import io.systole.control.facts.JobFinder;
+import io.systole.control.facts.PublishedFacts;
+import io.systole.control.facts.RescanTriggers;
+import io.systole.control.facts.StrayFinder;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.TaskStatus;
+import io.systole.control.view.Snapshot;
+import io.systole.host.xen.Xl;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// A task of `systoled` that publishes [HostFact]s for the scheduler: the VMs that this host can't run (*defects*), its stray
+/// guests, and its backups and block jobs. One thread lists the domains and another checks the VMs' files. So a hung mount blocks only the second, and the report
+/// of a stray guest does not expire.
+public final class FactReporter {
+    /// The pause between two calls of [#update].
+    public static final Duration PAUSE = Duration.ofMillis(500);
+
+    private final NodeName host;
+    private final LocalDomains hypervisors;
+    private final FactAttribute attribute;
+    private final Supplier<Snapshot> cluster;
+    private final TaskStatus status;
+    private final Consumer<String> log;
+    private final DefectFinder defects;
+    private final StrayFinder strays;
+    private final JobFinder jobs = new JobFinder();
+    private final PollSchedule fileSchedule = new PollSchedule(Duration.ofSeconds(2));
+    private final PollSchedule domainSchedule = new PollSchedule(Duration.ZERO);
+    private Element lastCib = Element.of("cib");
+    private Set<String> triggers = Set.of();
+    private Set<String> domains = Set.of();
+    private List<HostFact> logged = List.of();
+    private boolean isChecked;
+    private boolean usesDefects;
+    private boolean usesJobs;
+    private Optional<String> listFailure = Optional.empty();
+
+    public FactReporter(
+            NodeName host,
+            Programs programs,
+            Xl xl,
+            Path root,
+            Supplier<Snapshot> cluster,
+            TaskStatus status,
+            Consumer<String> log) {
+        this.host = host;
+        this.hypervisors = new LocalDomains(programs, xl, root);
+        this.attribute = new FactAttribute(new PacemakerTools(programs));
+        this.cluster = cluster;
+        this.status = status;
+        this.log = log;
+        this.defects = new DefectFinder(host);
+        this.strays = new StrayFinder(host);
+        strays.takeOver(cluster.get().document());
+    }
+
+    // ---- Files.
+
+    public synchronized boolean isCheckDue(Snapshot now) {
+        noticeTriggers(now);
+        return fileSchedule.takeTurn(now.now());
+    }
+
+    /// Takes the results of a precheck of the files, and publishes the facts.
+    ///
+    /// @param before  the cluster when the check began
+    /// @param results the latest results of each host
+    /// @return whether a second precheck must confirm a defect
+    public synchronized boolean checked(
+            Snapshot before,
+            List<DefectFinder.Vm> vms,
+            Map<NodeName, List<PrecheckResult>> results) {
+        Snapshot now = cluster.get();
+        var former = defects.names();
+        defects.update(vms, results, domains);
+        fileSchedule.polled(before.now(), now.now());
+        if (!defects.defects().isEmpty()) fileSchedule.alert(now.now());
+        if (!former.equals(defects.names())) domainSchedule.alert(now.now());
+        isChecked = true;
+        // Under the policy `pacemaker`, publishing defects would only abort transitions.
+        usesDefects = !defects.defects().isEmpty() && before.policy() == Policy.CONTINUITY;
+        publish(now);
+        return defects.awaitsConfirmation();
+    }
+
+    // ---- Domains.
+
+    /// Lists the domains if a poll is due. Call this periodically while the CIB is up to date.
+    public void update() {
+        Snapshot before = cluster.get();
+        Optional<Map<Guest, GuestName>> names = namesIfDue(before);
+        if (names.isEmpty()) return;
+        try {
+            listed(before, names.get(), hypervisors.list(names.get().keySet()));
+        } catch (IOException failure) {
+            failed(before, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private synchronized Optional<Map<Guest, GuestName>> namesIfDue(Snapshot now) {
+        if (!isChecked || !CibValues.isOnline(now.document(), host)) return Optional.empty();
+        noticeTriggers(now);
+        return Optional.of(defects.names()).filter(_ -> domainSchedule.takeTurn(now.now()));
+    }
+
+    private void noticeTriggers(Snapshot now) {
+        if (now.document() == lastCib || defects.names().isEmpty()) return;
+        lastCib = now.document();
+        Set<String> present = RescanTriggers.in(lastCib, host);
+        if (!triggers.containsAll(present)) {
+            fileSchedule.request();
+            domainSchedule.request();
+            // A guest that migrates here may at once be hidden from the resource agent, which would
+            // look for another domain name or for none.
+            if (defects.names().values().stream().anyMatch(GuestName::isHidden))
+                domainSchedule.alert(now.now());
+        }
+        triggers = present;
+    }
+
+    private synchronized void listed(
+            Snapshot before, Map<Guest, GuestName> names, Map<String, StrayFinder.State> found) {
+        Snapshot now = cluster.get();
+        var byVm = new LinkedHashMap<String, GuestName>();
+        names.forEach((guest, name) -> byVm.put(guest.resource(), name));
+        strays.update(now, byVm, found);
+        domains = found.keySet();
+        listFailure = Optional.empty();
+        finishPoll(before, now);
+    }
+
+    /// Reports only the second failure in a row, because the first may be a restart of libvirt.
+    private synchronized void failed(Snapshot before, String cause) {
+        Snapshot now = cluster.get();
+        if (listFailure.isEmpty()) domainSchedule.alert(now.now());
+        else {
+            strays.forget();
+            status.failed(
+                    "This host's domains can't be listed (%s), so a guest that runs here unknown to the cluster is not noticed."
+                            .formatted(cause),
+                    "Check `virsh --readonly list` as the user hacluster, or `xl list` and systole-xen.socket.");
+        }
+        listFailure = Optional.of(cause);
+        finishPoll(before, now);
+    }
+
+    private void finishPoll(Snapshot before, Snapshot now) {
+        domainSchedule.polled(before.now(), now.now());
+        if (strays.awaitsConfirmation() || !strays.reports().isEmpty())
+            domainSchedule.alert(now.now());
+        publish(now);
+    }
+
+    // ---- Backups and block jobs.
+
+    /// Takes the findings about the running guests, and publishes the facts if a job has begun or ended.
+    ///
+    /// @param at when the guests were inspected
+    public synchronized void inspected(List<PrecheckResult> findings, Instant at) {
+        if (!jobs.update(findings, at)) return;
+        Snapshot now = cluster.get();
+        // Under the policy `pacemaker`, publishing jobs would only abort transitions.
+        usesJobs = now.policy() == Policy.CONTINUITY;
+        // Until the first check, the CIB has the facts of the former run of the daemon.
+        if (isChecked) publish(now);
+    }
+
+    // ---- The report.
+
+    private void publish(Snapshot now) {
+        var facts = new ArrayList<HostFact>(strays.reports());
+        if (usesJobs) facts.addAll(jobs.facts());
+        if (usesDefects) facts.addAll(defects.defects());
+        try {
+            attribute.update(facts, PublishedFacts.of(now.document(), host), now.now());
+            log(facts.stream().filter(it -> !(it instanceof HostFact.Busy)).toList());
+            if (listFailure.isEmpty()) status.succeeded();
+        } catch (ToolException failure) {
+            status.failed(
+                    "The scheduler can't be told which VMs this host runs or lacks (%s)."
+                            .formatted(failure.getMessage()),
+                    "Check `systemctl status pacemaker`.");
+        }
+    }
+
+    /// Logs a line for each new stray guest, but only one for all new defects: a new host may lack a thousand definitions.
+    private void log(List<HostFact> facts) {
+        if (facts.equals(logged)) return;
+        var known = Set.copyOf(logged);
+        var problems = new ArrayList<MigrationProblem>();
+        for (HostFact fact : facts)
+            switch (fact) {
+                case HostFact.Unfit it -> {
+                    if (!known.contains(it)) problems.add(MigrationProblem.of(host, it));
+                }
+                case HostFact.Busy _ -> {}
+                case HostFact.Running it -> {
+                    if (logged.stream()
+                            .noneMatch(old ->
+                                    old instanceof HostFact.Running
+                                            && old.resource().equals(it.resource())))
+                        log.accept(
+                                "%s runs here, and the cluster is told not to start it elsewhere. `systole status` has the next step."
+                                        .formatted(it.resource()));
+                }
+            }
+        if (!problems.isEmpty())
+            log.accept(
+                    problems.getFirst().sentence()
+                            + " "
+                            + problems.getFirst().advice()
+                            + (problems.size() > 1
+                                    ? " `systole doctor` shows %d more."
+                                            .formatted(problems.size() - 1)
+                                    : ""));
+        if (facts.isEmpty())
+            log.accept("This host no longer reports a missing file or a stray guest.");
+        logged = facts;
+    }
+}

@@ -1,0 +1,50 @@
+package io.systole.host.facts;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/// Decides when this host's domains or files are polled next: at once on request, often for 20 s after a call of [#alert],
+/// otherwise every 30 s.
+final class PollSchedule {
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration ALERT = Duration.ofSeconds(20);
+
+    /// The pause is at least this many times as long as the last poll, to spare a slow host.
+    private static final int PAUSE_FACTOR = 4;
+
+    private final Duration alertInterval;
+    private Instant alerted = Instant.EPOCH;
+    private Instant polled = Instant.EPOCH;
+    private boolean isRequested;
+    private Duration took = Duration.ZERO;
+
+    PollSchedule(Duration alertInterval) {
+        this.alertInterval = alertInterval;
+    }
+
+    void request() {
+        isRequested = true;
+    }
+
+    void alert(Instant now) {
+        alerted = now;
+    }
+
+    /// Returns whether a poll is due, and if so consumes the request. A later request causes another poll.
+    boolean takeTurn(Instant now) {
+        // The clock may have been set back.
+        Duration since = Duration.between(polled, now).abs();
+        boolean isAlert = Duration.between(alerted, now).abs().compareTo(ALERT) < 0;
+        boolean isWanted = isRequested || (isAlert && since.compareTo(alertInterval) >= 0);
+        boolean isDue =
+                since.compareTo(IDLE_INTERVAL) >= 0
+                        || (isWanted && since.compareTo(took.multipliedBy(PAUSE_FACTOR)) >= 0);
+        if (isDue) isRequested = false;
+        return isDue;
+    }
+
+    void polled(Instant began, Instant ended) {
+        polled = ended;
+        took = Duration.between(began, ended);
+    }
+}

@@ -1,0 +1,5 @@
+/// Access to this host's files and mounts that tells a missing file from an error, and survives a mount that hangs.
+@NullMarked
+package io.systole.host.files;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,71 @@
+package io.systole.host.helper;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.DependencyGraph;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.PrecheckPolicy;
+import io.systole.control.view.Snapshot;
+import io.systole.control.vm.StorageResources;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The cluster's VMs, hosts and storage resources, as the root helper sees them. The helper reads the CIB itself, so that its
+/// caller can't name other files or hosts.
+final class ConfiguredVms {
+    final NodeName host;
+    final List<NodeName> hosts;
+    final StorageResources storage;
+    private final Map<String, Guest> vms = new HashMap<>();
+    private final Element document;
+    private final DependencyGraph dependencies;
+
+    ConfiguredVms(Element document, NodeName host, Instant now) {
+        var cluster = new Snapshot(document, now, _ -> Policy.PACEMAKER);
+        this.document = document;
+        this.host = host;
+        this.hosts = cluster.hosts();
+        this.storage = new StorageResources(cluster, host);
+        this.dependencies = new DependencyGraph(cluster.cib());
+        PrecheckPolicy.defined(cluster, host).forEach(it -> vms.put(it.resource(), it));
+    }
+
+    /// Returns empty unless the resource is a VM whose definition has an absolute path.
+    Optional<Guest> find(String resource) {
+        return Optional.ofNullable(vms.get(resource)).filter(it -> file(it).startsWith("/"));
+    }
+
+    /// Returns the VMs whose definitions have absolute paths.
+    List<Guest> all() {
+        return vms.keySet().stream().flatMap(it -> find(it).stream()).toList();
+    }
+
+    Guest vm(String resource) throws IOException {
+        return find(resource)
+                .orElseThrow(() -> new IOException(resource + " is not a VM of this cluster"));
+    }
+
+    static String file(Guest vm) {
+        return vm.definition().orElse("");
+    }
+
+    NodeName node(String name) throws IOException {
+        return hosts.stream()
+                .filter(it -> it.isSame(name) && name.matches("\\w[\\w.-]*"))
+                .findFirst()
+                .orElseThrow(() -> new IOException(name + " is not a node of this cluster"));
+    }
+
+    /// Returns whether the cluster starts this storage resource before the VM, on the same host.
+    boolean needs(String vm, String resource) {
+        return !Collections.disjoint(
+                dependencies.localNeeds(vm), ResourceSettings.primitives(document, resource));
+    }
+}

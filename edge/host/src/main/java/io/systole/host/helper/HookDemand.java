@@ -1,0 +1,63 @@
+package io.systole.host.helper;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.StateCopy;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.host.files.FileErrors;
+import io.systole.host.state.LibvirtHook;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// Installs libvirt's hook on this host while the cluster has a VM whose state Systole keeps, and removes it afterwards.
+///
+/// @param root the directory that holds `etc` and `run`
+record HookDemand(LibvirtHook hook, LocalDefinitions definitions, Path root) {
+    /// A definition that can't be read now may need the hook, which then stays as it is.
+    void update(ConfiguredVms cluster) throws IOException {
+        boolean isCertain = true;
+        for (Guest vm : cluster.all()) {
+            if (vm.isXen()) continue;
+            Optional<Definition> definition = readable(vm);
+            isCertain &= definition.isPresent();
+            if (definition.flatMap(Definition::stateCopy).isPresent()) {
+                hook.require();
+                return;
+            }
+        }
+        if (isCertain && hook.isInstalled() && !hasFormerVm()) hook.withdraw();
+    }
+
+    private Optional<Definition> readable(Guest vm) {
+        try {
+            return definitions.of(vm).flatMap(it -> it.check().definition());
+        } catch (IOException | InvalidPathException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /// Returns whether libvirt still runs or defines a domain that has left the cluster with its state copy.
+    private boolean hasFormerVm() throws IOException {
+        for (String name : List.of("run/libvirt/qemu", "etc/libvirt/qemu")) {
+            if (!FileErrors.exists(root.resolve(name))) continue;
+            try (var files = Files.newDirectoryStream(root.resolve(name), "*.xml")) {
+                for (Path file : files) if (namesStateCopy(file)) return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean namesStateCopy(Path file) throws IOException {
+        try {
+            return new String(Files.readAllBytes(file), UTF_8).contains(StateCopy.NAMESPACE);
+        } catch (NoSuchFileException ended) {
+            return false;
+        }
+    }
+}

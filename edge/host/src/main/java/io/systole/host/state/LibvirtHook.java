@@ -1,0 +1,203 @@
+package io.systole.host.state;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.systole.control.definition.StateCopy;
+import io.systole.host.files.FileErrors;
+import io.systole.host.files.FileStamp;
+import io.systole.pacemaker.tools.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// Installs and removes Systole's hook in libvirt on this host. Thread-safe.
+///
+/// If a security policy forbids libvirt to run a hook, no guest starts, and a restart of libvirt kills those that run. So the hook
+/// exists only while it is needed, and only after a [HookTrial]. It is a regular file, because AppArmor judges the target of a link.
+public final class LibvirtHook {
+    /// How long an unneeded hook stays after `systole add` has installed it, because the VM comes later.
+    private static final Duration RESERVATION = Duration.ofMinutes(10);
+
+    /// The policy may change, so a hook is tried again after this time, and after each boot.
+    private static final Duration TRIAL_LIFETIME = Duration.ofDays(1);
+
+    /// The pause after a trial without a result.
+    private static final Duration RETRY = Duration.ofSeconds(25);
+
+    private final Path hook;
+    private final Path script;
+    private final HelperDirectories notes;
+    private final HookTrial trial;
+    private final Path passed;
+    private final Path reserved;
+    private final Path refusal;
+    private volatile String lastFailure = "it is not installed yet";
+    private volatile Optional<String> helperFailure = Optional.empty();
+    private volatile Instant lastAttempt = Instant.EPOCH;
+
+    /// @param root   the directory that holds `etc`, `run` and `var`
+    /// @param script the package's `libvirt-hook`
+    public LibvirtHook(Programs programs, Path root, Path script) {
+        this.hook = root.resolve(StateCopy.HOOK.substring(1));
+        this.script = script;
+        this.notes = new HelperDirectories(root);
+        this.trial = new HookTrial(programs, root);
+        this.passed = notes.untilReboot("hook-passed");
+        this.reserved = notes.untilReboot("hook-reserved");
+        this.refusal = notes.lasting("hook-refused");
+    }
+
+    /// Returns why libvirt may not run the hook, if the last trial has shown that.
+    public Optional<String> refusal() throws IOException {
+        return FileErrors.exists(refusal)
+                ? Optional.of(Files.readString(refusal).strip())
+                : Optional.empty();
+    }
+
+    /// Returns why this host has no hook that works, or empty if it has one.
+    public Optional<String> absence() throws IOException {
+        return isInstalled()
+                ? helperFailure
+                : refusal().or(() -> Optional.of("libvirt has no hook: " + lastFailure));
+    }
+
+    /// libvirt skips a file that is not executable.
+    public boolean isInstalled() throws IOException {
+        return FileErrors.exists(hook) && Files.isExecutable(hook);
+    }
+
+    /// Finds out whether the hook works here. A host that has none is left without one.
+    public synchronized void test() throws IOException {
+        notes.exclusively(
+                "hook",
+                () -> {
+                    boolean wasInstalled = isInstalled();
+                    placeAndTry();
+                    if (!wasInstalled) Files.deleteIfExists(hook);
+                    return hook;
+                });
+    }
+
+    /// Installs the hook for a VM that is about to be added.
+    public synchronized void install() throws IOException {
+        notes.exclusively(
+                "hook",
+                () -> {
+                    HelperDirectories.write(reserved, "");
+                    if (!isCurrent() || !isRecent(passed, TRIAL_LIFETIME)) placeAndTry();
+                    return hook;
+                });
+    }
+
+    /// Replaces the hook of an earlier release.
+    public synchronized void upgrade() throws IOException {
+        notes.exclusively("hook", this::placeAndTry);
+    }
+
+    /// Makes sure that the hook exists, unless libvirt has refused it before: each trial of a forbidden hook puts the other guests
+    /// at risk for a moment, so only an operator repeats it. [#absence] reports a failure.
+    public void require() throws IOException {
+        Files.deleteIfExists(reserved);
+        boolean isInstalled = isInstalled();
+        if (isInstalled && isCurrent() && isRecent(passed, TRIAL_LIFETIME)) {
+            helperFailure = Optional.empty(); // another process may have repeated the trial
+            return;
+        }
+        if (!isInstalled && refusal().isPresent()) return;
+        if (isWithin(RETRY, lastAttempt)) return;
+        lastAttempt = Instant.now();
+        if (isInstalled) Thread.ofPlatform().daemon().start(this::attempt);
+        else attempt();
+    }
+
+    private synchronized void attempt() {
+        try {
+            notes.exclusively("hook", this::placeAndTry);
+        } catch (IOException failure) {
+            lastFailure = FileErrors.describe(failure);
+        }
+    }
+
+    /// Removes the hook, which no VM needs.
+    public synchronized void withdraw() throws IOException {
+        if (!FileErrors.exists(hook, NOFOLLOW_LINKS)) return;
+        notes.exclusively(
+                "hook",
+                () -> {
+                    if (!isRecent(reserved, RESERVATION)) Files.deleteIfExists(hook);
+                    return hook;
+                });
+    }
+
+    private boolean isCurrent() throws IOException {
+        return isInstalled() && !Files.isSymbolicLink(hook) && Files.mismatch(hook, script) < 0;
+    }
+
+    /// A hook that was there stays unless libvirt refuses it, because guests rely on it.
+    private Path placeAndTry() throws IOException {
+        boolean keeps = isInstalled();
+        if (keeps) place();
+        trial.requireLibvirt();
+        try {
+            Files.deleteIfExists(passed);
+            place();
+            switch (trial.run()) {
+                case HookTrial.Result.Passed _ -> keeps = true;
+                case HookTrial.Result.HelperFailed(String error) -> {
+                    String cause = "the hook %s fails: %s".formatted(StateCopy.HOOK, error);
+                    helperFailure = Optional.of(cause);
+                    Files.deleteIfExists(refusal);
+                    throw new IOException(cause);
+                }
+                case HookTrial.Result.Refused(String error) -> {
+                    keeps = false;
+                    String cause =
+                            "libvirt may not run the hook %s: %s".formatted(StateCopy.HOOK, error);
+                    HelperDirectories.write(refusal, cause + "\n");
+                    throw new IOException(cause);
+                }
+            }
+        } finally {
+            if (!keeps) Files.deleteIfExists(hook);
+        }
+        helperFailure = Optional.empty();
+        Files.deleteIfExists(refusal);
+        HelperDirectories.write(passed, "");
+        return hook;
+    }
+
+    /// libvirt runs each file in the hook's directory, so the new one is written above it.
+    private void place() throws IOException {
+        if (isCurrent()) return;
+        Path directory = hook.resolveSibling("");
+        Files.createDirectories(directory);
+        Path temporary = directory.resolveSibling(".systole.new");
+        Files.deleteIfExists(temporary);
+        // Without the sync, a power cut could leave an empty hook, which lets each guest start
+        // blank.
+        Files.write(
+                temporary,
+                Files.readAllBytes(script),
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.SYNC);
+        Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.move(temporary, hook, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static boolean isRecent(Path note, Duration lifetime) throws IOException {
+        return FileStamp.of(note)
+                .filter(it -> isWithin(lifetime, it.modified().toInstant()))
+                .isPresent();
+    }
+
+    private static boolean isWithin(Duration time, Instant since) {
+        return Duration.between(since, Instant.now()).abs().compareTo(time) < 0;
+    }
+}

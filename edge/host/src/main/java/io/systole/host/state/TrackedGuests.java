@@ -1,0 +1,103 @@
+package io.systole.host.state;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.StateCopy;
+import io.systole.host.files.FileErrors;
+import io.systole.host.files.LibvirtRunDirectory;
+import io.systole.host.files.MountGuard.Access;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Remembers, until the host reboots, which guests' state files on this host stem from their copies. Only those may replace a copy:
+/// a guest that was started without the hook may have blank ones.
+///
+/// Each such guest has a mark, named after its UUID. That is empty after a restore, then holds the id of the QEMU process, and says
+/// `stopped` until the files are saved for the last time.
+final class TrackedGuests {
+    private static final String STOPPED = "stopped";
+    private static final Pattern UUID = Pattern.compile("<uuid>([\\w-]+)</uuid>");
+
+    private final HelperDirectories notes;
+    private final Path libvirt;
+
+    TrackedGuests(Path root) {
+        this.notes = new HelperDirectories(root);
+        this.libvirt = LibvirtRunDirectory.of(root, "qemu:///system").path();
+    }
+
+    /// Returns the id of the guest's QEMU process, or empty if it has ended.
+    Optional<String> process(Definition guest) throws IOException {
+        return read(libvirt.resolve(guest.name() + ".pid"));
+    }
+
+    void noteRestored(Definition domain) throws IOException {
+        HelperDirectories.write(mark(domain.uuid()), "");
+    }
+
+    void noteRunning(Definition guest, String process) throws IOException {
+        if (!read(mark(guest.uuid())).equals(Optional.of(process)))
+            HelperDirectories.write(mark(guest.uuid()), process);
+    }
+
+    /// @return whether the guest was tracked
+    boolean noteStopped(Definition domain) throws IOException {
+        if (!FileErrors.exists(mark(domain.uuid()))) return false;
+        HelperDirectories.write(mark(domain.uuid()), STOPPED);
+        return true;
+    }
+
+    void forget(Definition domain) throws IOException {
+        Files.deleteIfExists(mark(domain.uuid()));
+    }
+
+    boolean isTracked(Definition guest, String process) throws IOException {
+        return read(mark(guest.uuid()))
+                .filter(it -> it.isEmpty() || it.equals(process))
+                .isPresent();
+    }
+
+    /// Returns whether the save after the guest's last stop has not succeeded.
+    boolean isUnsaved(Definition domain) throws IOException {
+        return read(mark(domain.uuid())).filter(STOPPED::equals).isPresent();
+    }
+
+    /// Tracks the running guests that have a state copy. Earlier releases restored their files without a mark.
+    void trackAll() throws IOException {
+        if (!FileErrors.exists(libvirt)) return;
+        try (var statusFiles = Files.newDirectoryStream(libvirt, "*.xml")) {
+            for (Path file : statusFiles) {
+                String status = read(file).orElse("");
+                Matcher uuid = UUID.matcher(status);
+                if (status.contains(StateCopy.NAMESPACE)
+                        && uuid.find()
+                        && !FileErrors.exists(mark(uuid.group(1))))
+                    HelperDirectories.write(mark(uuid.group(1)), "");
+            }
+        }
+    }
+
+    /// Runs an action while no other process runs one for this guest.
+    <T> T exclusively(Definition domain, Access<T> action) throws IOException {
+        return notes.exclusively("guests/" + mark(domain.uuid()).getFileName(), action);
+    }
+
+    private Path mark(String uuid) throws IOException {
+        if (!uuid.matches("[\\w-]+")) throw new IOException("the domain has no valid UUID");
+        return notes.untilReboot("guests").resolve(uuid);
+    }
+
+    private static Optional<String> read(Path file) throws IOException {
+        try {
+            return Optional.of(new String(Files.readAllBytes(file), UTF_8).strip());
+        } catch (NoSuchFileException absent) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.systole.host.xen;
+
+import io.systole.cib.document.Element;
+import io.systole.control.report.LeftoverDomain;
+import io.systole.control.report.TaskStatus;
+import io.systole.control.xen.LeftoverRemoval;
+import io.systole.control.xen.XenDomain;
+import io.systole.control.xen.XenDomainFilter;
+import io.systole.control.xen.XenDomainReport;
+import io.systole.control.xen.XenProblems;
+import io.systole.control.xen.XenResources;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.reports.XenPollSchedule;
+import io.systole.pacemaker.reports.XenReportFormat;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// A task of `systoled` that reports this host's paused Xen guests and leftover domains of failed migrations to the other hosts.
+/// It removes a leftover domain when that is safe. Not thread-safe.
+public final class XenDomainMonitor {
+    private final Xl xl;
+    private final PacemakerTools tools;
+    private final Supplier<Element> document;
+    private final InstantSource clock;
+    private final TaskStatus status;
+    private final Consumer<String> log;
+    private final XenPollSchedule schedule = new XenPollSchedule();
+
+    /// A random id of this process, which makes the marks in its [XenDomainReport]s unique.
+    private final String run = Long.toHexString(new Random().nextLong());
+
+    private List<String> logged = List.of();
+
+    public XenDomainMonitor(
+            Xl xl,
+            PacemakerTools tools,
+            Supplier<Element> document,
+            InstantSource clock,
+            TaskStatus status,
+            Consumer<String> log) {
+        this.xl = xl;
+        this.tools = tools;
+        this.document = document;
+        this.clock = clock;
+        this.status = status;
+        this.log = log;
+    }
+
+    /// Call this every second while the CIB is up to date.
+    public void update(NodeName thisHost) {
+        Instant began = clock.instant();
+        if (!schedule.isDue(document.get(), began)) {
+            if (schedule.isIdle()) status.succeeded();
+            return;
+        }
+        var messages = new ArrayList<String>();
+        List<XenDomainReport> all = List.of();
+        try {
+            all = poll(thisHost);
+            for (XenDomainReport report : all)
+                if (thisHost.isSame(report.host().value()) && report.domain().isUnusual())
+                    messages.addAll(handle(report, all));
+            status.succeeded();
+        } catch (IOException failure) {
+            status.failed(
+                    "Xen's domains can't be listed (%s), so leftovers of failed migrations are not seen."
+                            .formatted(failure.getMessage()),
+                    "If this host runs Xen, check `xl list` and `systemctl status systole-xen.socket`.");
+        } catch (ToolException failure) {
+            status.failed(
+                    "Xen's domains can't be reported to the other hosts (%s)."
+                            .formatted(failure.getMessage()),
+                    "Check `systemctl status pacemaker`.");
+        }
+        messages.stream().filter(it -> !logged.contains(it)).distinct().forEach(log);
+        logged = messages;
+        schedule.polled(began, clock.instant(), all);
+    }
+
+    /// @return the current reports of all hosts
+    private List<XenDomainReport> poll(NodeName thisHost) throws IOException, ToolException {
+        // Read the other hosts' reports before listing the domains. This host's report confirms a
+        // guest's state to them, so it must be newer than theirs.
+        Map<String, String> texts = tools.attribute(XenReportFormat.ATTRIBUTE);
+        List<XenDomainReport> received = XenReportFormat.read(texts, clock.instant());
+        List<XenDomainReport> own = ownReports(thisHost, received);
+        String text = XenReportFormat.write(own, clock.instant());
+        if (!text.equals(texts.getOrDefault(thisHost.value(), "")))
+            tools.setPrivateAttribute(XenReportFormat.ATTRIBUTE, text);
+        var all = new ArrayList<>(own);
+        received.stream().filter(it -> !thisHost.isSame(it.host().value())).forEach(all::add);
+        return all;
+    }
+
+    private List<XenDomainReport> ownReports(NodeName thisHost, List<XenDomainReport> received)
+            throws IOException {
+        Element before = document.get();
+        List<XenDomain> domains = xl.list();
+        Element after = document.get();
+        if (received.isEmpty() && domains.stream().noneMatch(XenDomain::isUnusual))
+            return List.of();
+        var resources = GuestNames.on(thisHost, new XenResources(after, clock.instant()));
+        // A domain first seen during a migration is part of that migration, not a leftover.
+        return XenDomainFilter.of(thisHost, received, domains, resources, run).stream()
+                .filter(it ->
+                        received.contains(it)
+                                || !(XenResources.isMigrating(before, it.resource())
+                                        || XenResources.isMigrating(after, it.resource())))
+                .toList();
+    }
+
+    /// @return the lines to log
+    private List<String> handle(XenDomainReport own, List<XenDomainReport> all) {
+        var cluster = new XenResources(document.get(), clock.instant());
+        if (own.domain().isCopy()
+                && LeftoverRemoval.of(own, all, cluster)
+                        instanceof LeftoverRemoval.Allowed(var runsOn))
+            return List.of(remove(own, runsOn));
+        return XenProblems.of(all, cluster).stream()
+                .filter(it -> it.host().equals(own.host()) && it.resource().equals(own.resource()))
+                .map(LeftoverDomain::sentence)
+                .toList();
+    }
+
+    private String remove(XenDomainReport copy, NodeName runsOn) {
+        XenDomain domain = copy.domain();
+        try {
+            xl.destroy(domain);
+            return "Removed the domain %s (id %d), which a failed migration had left. %s runs on %s."
+                    .formatted(domain.name(), domain.id(), copy.resource(), runsOn);
+        } catch (IOException refused) {
+            return "The domain %s (id %d), which a failed migration has left, can't be removed: %s. `systole status` has the command to try by hand."
+                    .formatted(domain.name(), domain.id(), refused.getMessage());
+        }
+    }
+}

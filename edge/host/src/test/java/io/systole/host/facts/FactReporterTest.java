@@ -1,0 +1,217 @@
+package io.systole.host.facts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibWriter;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.facts.DefectFinder;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.MigrationProblem.Kind;
+import io.systole.control.report.TaskStatus;
+import io.systole.control.view.Snapshot;
+import io.systole.host.xen.Xl;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.pacemaker.tools.Programs;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What kvm2 publishes about `web`, which the cluster has on kvm1. Its domain is `www`.
+class FactReporterTest implements TaskStatus {
+    private static final NodeName KVM1 = new NodeName("kvm1");
+    private static final NodeName KVM2 = new NodeName("kvm2");
+    private static final PrecheckResult DEFINED = new PrecheckResult.Defined("web", "1", "www");
+    private static final PrecheckResult MISSING =
+            new PrecheckResult.Lacks("web", Kind.DEFINITION_MISSING, "/etc/web.xml");
+    private static final String DOCUMENT =
+            """
+            <cib validate-with='pacemaker-3.9' crm_feature_set='3.19.0' have-quorum='1' dc-uuid='1'><configuration>
+            <crm_config><cluster_property_set id='o'><nvpair id='f' name='stonith-enabled' value='false'/></cluster_property_set></crm_config>
+            <nodes><node id='1' uname='kvm1'/><node id='2' uname='kvm2'/></nodes>
+            <resources><primitive id='web' class='ocf' provider='heartbeat' type='VirtualDomain'>
+              <instance_attributes id='w'><nvpair id='wc' name='config' value='/etc/web.xml'/></instance_attributes></primitive></resources>
+            <constraints><rsc_location id='home' rsc='web' node='kvm1' score='50'/></constraints>
+            </configuration><status>
+            <node_state id='1' uname='kvm1' in_ccm='true' crmd='online' join='member' expected='member'/>
+            <node_state id='2' uname='kvm2' in_ccm='true' crmd='online' join='member' expected='member'>
+              <transient_attributes id='2'><instance_attributes id='s'><nvpair id='a' name='#systole-facts' value='FACTS'/></instance_attributes>
+              </transient_attributes></node_state>
+            </status></cib>
+            """;
+
+    private Instant now = Instant.parse("2026-01-05T08:00:00Z");
+    private final String running =
+            CibWriter.write(
+                    new Snapshot(parse(DOCUMENT), now, _ -> Policy.CONTINUITY).atRest().document());
+    private final List<String> writes = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
+    private String inCib = "";
+    private Element document = parse(running.replace("FACTS", ""));
+    private Programs.Result virsh = new Programs.Result(0, "/", "");
+    private FactReporter reporter;
+    private int virshCalls;
+
+    @TempDir private Path root;
+
+    @BeforeEach
+    void startWithAGuest() throws IOException {
+        Files.createFile(
+                Files.createDirectories(root.resolve("run/libvirt/qemu")).resolve("www.xml"));
+        reporter = start();
+    }
+
+    @Test
+    void aLibvirtWithoutGuestsIsNotAskedBecauseThatWouldStartIt() throws IOException {
+        Files.delete(root.resolve("run/libvirt/qemu/www.xml"));
+        check(DEFINED);
+        pass(120);
+        assertEquals(0, virshCalls);
+    }
+
+    @Test
+    void aHealthyHostWritesNothing() {
+        check(DEFINED);
+        pass(120);
+        assertEquals(List.of(), writes);
+    }
+
+    @Test
+    void aDefectNeedsTwoChecksAndEndsWithOne() {
+        check(MISSING);
+        assertEquals("", inCib);
+        check(MISSING);
+        assertEquals("web definition-missing /etc/web.xml", inCib);
+        check(DEFINED);
+        assertEquals("", inCib);
+    }
+
+    @Test
+    void aGuestIsKnownByItsNameOnTheSourceWhateverTheFileHereSays() {
+        var other = new PrecheckResult.Defined("web", "2", "shop");
+        check(other);
+        check(other);
+        assertEquals("web other-name shop", inCib);
+        virsh = new Programs.Result(0, "/\nwww", "");
+        pass(2);
+        assertTrue(inCib.matches("web hidden \\d+ www\\|web other-name shop"), inCib);
+    }
+
+    @Test
+    void aPausedCopyIsNoStray() {
+        check(MISSING);
+        virsh = new Programs.Result(0, "www\n\n/\nwww", "");
+        pass(60);
+        assertEquals(List.of(), writes);
+    }
+
+    @Test
+    void aStrayIsWrittenOnceAMinute() {
+        reportStray();
+        pass(125);
+        assertEquals(3, writes.size(), writes::toString);
+    }
+
+    @Test
+    void aHypervisorThatFailsTwiceEndsTheReportAndIsNamed() {
+        reportStray();
+        virsh = new Programs.Result(1, "", "error: failed to connect to the hypervisor");
+        pass(1);
+        assertTrue(inCib.startsWith("web running"), inCib);
+        pass(1);
+        assertEquals("", inCib);
+        assertTrue(failures.getFirst().contains("failed to connect"), failures::toString);
+    }
+
+    @Test
+    void aRestartLeavesNoGap() {
+        reportStray();
+        reporter = start();
+        check(DEFINED);
+        pass(10);
+        assertEquals(1, writes.size(), writes::toString);
+    }
+
+    @Test
+    void aReportThatIsErasedFromTheCibIsWrittenAgain() {
+        reportStray();
+        setInCib("");
+        pass(6);
+        assertTrue(writes.contains("--refresh"), writes::toString);
+    }
+
+    private void reportStray() {
+        check(DEFINED);
+        virsh = new Programs.Result(0, "/\nwww", "");
+        pass(4);
+        assertTrue(inCib.matches("web running \\d+ www"), inCib);
+    }
+
+    private FactReporter start() {
+        return new FactReporter(
+                KVM2,
+                (_, command) -> run(command),
+                new Xl(_ -> ""),
+                root,
+                this::snapshot,
+                this,
+                _ -> {});
+    }
+
+    private Programs.Result run(List<String> command) {
+        if (command.getFirst().equals("virsh")) {
+            virshCalls++;
+            return virsh;
+        }
+        writes.add(command.getLast());
+        if (command.contains("--update")) setInCib(command.getLast());
+        if (command.contains("--delete")) setInCib("");
+        return new Programs.Result(0, "", "");
+    }
+
+    private void setInCib(String value) {
+        inCib = value;
+        document = parse(running.replace("FACTS", value));
+    }
+
+    private void check(PrecheckResult result) {
+        reporter.checked(
+                snapshot(),
+                DefectFinder.Vm.all(snapshot(), KVM2),
+                Map.of(KVM1, List.of(DEFINED), KVM2, List.of(result)));
+    }
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            now = now.plusSeconds(1);
+            reporter.update();
+        }
+    }
+
+    private Snapshot snapshot() {
+        return new Snapshot(document, now, _ -> Policy.CONTINUITY);
+    }
+
+    private static Element parse(String text) {
+        return ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
+                .root();
+    }
+
+    @Override
+    public void failed(String problem, String advice) {
+        failures.add(problem);
+    }
+
+    @Override
+    public void succeeded() {}
+}

@@ -1,5 +1,0 @@
-/// Lists the domains of this host, and publishes host facts for the scheduler: stray guests and missing files.
-@NullMarked
-package io.systole.pacemaker.facts;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// The tasks of `systoled` that precheck and supervise this host's live migrations and measure its load, and the readers of their
-/// reports.
-@NullMarked
-package io.systole.pacemaker.migration;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,126 @@
+package io.systole.pacemaker.reports;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.MissedPrecheck.Reason;
+import io.systole.model.LenientParser;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The results of one host's migration prechecks, as it publishes them in a private node attribute:
+/// `TIME REQUEST BOOT|web defines 123 www|web file-missing /srv/web.img|db,web unreachable xen2 TEXT|db unchecked files - TEXT`.
+///
+/// @param request the highest value of [#REQUEST] that the host had seen when it began the prechecks
+public record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult> results) {
+    public static final String ATTRIBUTE = "systole-checks";
+
+    /// The longest time between two reports of a host.
+    public static final Duration INTERVAL = Duration.ofMinutes(10);
+
+    /// The attribute with a counter. Raising it on any host makes all hosts repeat their prechecks.
+    static final String REQUEST = "systole-check-request";
+
+    /// When a host's `systoled` has ended, in seconds since 1970. `systoled.service` sets it, and the next run removes it.
+    public static final String ENDED = "systole-ended";
+
+    /// In bytes. Linux limits an argument to 128 KiB.
+    private static final int MAX_LENGTH = 100_000;
+
+    public static long highestRequest(PacemakerTools tools) throws ToolException {
+        return tools.attribute(REQUEST).values().stream()
+                .mapToLong(it -> LenientParser.integer(it).orElse(0))
+                .max()
+                .orElse(0);
+    }
+
+    /// Returns whether no connection test is pending, so that no further report follows for the same request.
+    boolean isFinal() {
+        return results.stream()
+                .noneMatch(it ->
+                        it instanceof PrecheckResult.Unchecked(_, var reason, _, _)
+                                && reason == Reason.CONNECTION_PENDING);
+    }
+
+    /// @param value the value of [#ENDED]
+    /// @return empty unless the daemon has ended after this report
+    Optional<Instant> ended(String value) {
+        return Optional.of(value)
+                .filter(it -> it.matches("\\d{1,12}"))
+                .map(it -> Instant.ofEpochSecond(Long.parseLong(it)))
+                .filter(it -> !it.isBefore(at));
+    }
+
+    /// Returns the attribute's value. A value that is too long is truncated and marked as such. The results that prevent a
+    /// migration come first.
+    public String format() {
+        var text = new StringBuilder("%d %d %s".formatted(at.getEpochSecond(), request, boot));
+        int length = text.length();
+        for (String entry : entries()) {
+            length += 1 + entry.getBytes(UTF_8).length;
+            if (length > MAX_LENGTH) {
+                var rest =
+                        PrecheckResult.Unchecked.of(
+                                PrecheckResult.Unchecked.ALL, Reason.TRUNCATED, "");
+                return text + "|" + rest.resource() + " " + PrecheckFormat.finding(rest);
+            }
+            text.append('|').append(entry.replaceAll("[|\"\\p{Cntrl}]", " "));
+        }
+        return text.toString();
+    }
+
+    /// Earlier versions of Systole understand only entries with one VM. So only warnings, which are many and alike, list several
+    /// VMs in one entry.
+    private List<String> entries() {
+        var entries = new ArrayList<String>();
+        var shared = new LinkedHashMap<String, List<String>>();
+        for (PrecheckResult result :
+                results.stream()
+                        .sorted(Comparator.comparing(PrecheckResult.Defined.class::isInstance))
+                        .toList())
+            switch (result) {
+                case PrecheckResult.Lacks _,
+                        PrecheckResult.Defined _,
+                        PrecheckResult.Autostarts _ ->
+                        entries.add(result.resource() + " " + PrecheckFormat.finding(result));
+                case PrecheckResult.Unreachable _,
+                        PrecheckResult.Unchecked _,
+                        PrecheckResult.Found _ ->
+                        shared.computeIfAbsent(
+                                        PrecheckFormat.finding(result), _ -> new ArrayList<>())
+                                .add(result.resource());
+            }
+        shared.forEach((finding, vms) -> entries.add(String.join(",", vms) + " " + finding));
+        return entries;
+    }
+
+    /// Skips entries in an unknown format, which another version may have written.
+    public static Optional<PrecheckReport> parse(String text) {
+        List<String> parts = List.of(text.split("\\|", -1));
+        if (!parts.getFirst().matches("\\d{1,12} \\d{1,18} \\S+")) return Optional.empty();
+        String[] head = parts.getFirst().split(" ", 3);
+        var results =
+                parts.stream()
+                        .skip(1)
+                        .map(it -> it.split(" ", 2))
+                        .filter(it -> it.length == 2)
+                        .flatMap(it ->
+                                Stream.of(it[0].split(","))
+                                        .flatMap(vm -> PrecheckFormat.result(vm, it[1]).stream()))
+                        .toList();
+        return Optional.of(
+                new PrecheckReport(
+                        Instant.ofEpochSecond(Long.parseLong(head[0])),
+                        Long.parseLong(head[1]),
+                        head[2],
+                        results));
+    }
+}

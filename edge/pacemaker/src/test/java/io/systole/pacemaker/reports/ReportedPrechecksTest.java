@@ -1,0 +1,133 @@
+package io.systole.pacemaker.reports;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedPrecheck;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// xen2 has reported that the disk of `web` is missing there.
+class ReportedPrechecksTest {
+    private static final Instant REPORTED = Instant.parse("2026-01-05T08:00:00Z");
+    private static final PrecheckResult MISSING =
+            new PrecheckResult.Lacks("web", MigrationProblem.Kind.FILE_MISSING, "/srv/my web.img");
+    private static final Element DOCUMENT =
+            ((XmlTreeReader.Parsed.Tree)
+                            XmlTreeReader.parse(
+                                    new StringReader(
+                                            """
+                                            <cib><configuration><nodes><node id='2' uname='xen2'/></nodes></configuration>
+                                            <status><node_state id='2' uname='xen2' in_ccm='true' crmd='online' join='member'/></status></cib>
+                                            """),
+                                    "a test"))
+                    .root();
+
+    private final Map<String, String> attributes =
+            new HashMap<>(Map.of(PrecheckReport.ATTRIBUTE, report(0)));
+    private Instant now = REPORTED;
+    private boolean answers;
+
+    /// The calls with this argument fail.
+    private String failing = "";
+
+    /// Each call takes two seconds.
+    private final ReportedPrechecks checks =
+            new ReportedPrechecks(
+                    new PacemakerTools((_, command) -> {
+                        now = now.plusSeconds(2);
+                        String name = command.get(command.indexOf("--name") + 1);
+                        if (command.contains(failing)) return new Programs.Result(1, "", "refused");
+                        if (command.contains("--update")) attributes.put(name, command.getLast());
+                        if (command.contains("--update") && answers)
+                            attributes.put(
+                                    PrecheckReport.ATTRIBUTE,
+                                    report(Long.parseLong(command.getLast())));
+                        return new Programs.Result(
+                                0,
+                                "name=\"%s\" host=\"xen2\" value=\"%s\""
+                                        .formatted(name, attributes.getOrDefault(name, "")),
+                                "");
+                    }),
+                    () -> now);
+
+    private static String report(long request) {
+        return new PrecheckReport(REPORTED, request, "b00t", List.of(MISSING)).format();
+    }
+
+    private List<String> findings() {
+        return checks.of(DOCUMENT).problems().stream().map(MigrationProblem::sentence).toList();
+    }
+
+    private List<MissedPrecheck.Reason> missed() {
+        return checks.of(DOCUMENT).missed().stream().map(MissedPrecheck::reason).toList();
+    }
+
+    @Test
+    void aHostThatAnswersIsBelieved() throws InterruptedException {
+        answers = true;
+        checks.repeat(DOCUMENT);
+        assertEquals(
+                List.of("web can't migrate to xen2: its disk /srv/my web.img is missing there."),
+                findings());
+        assertEquals(Map.of("xen2", "b00t"), checks.of(DOCUMENT).boots());
+        assertEquals(List.of(), missed());
+    }
+
+    @Test
+    void aLateHostKeepsItsFindings() throws InterruptedException {
+        checks.repeat(DOCUMENT);
+        assertEquals(1, findings().size());
+        assertEquals(
+                "The checks on xen2 are late, so earlier findings are used.",
+                MissedPrecheck.warnings(checks.of(DOCUMENT).missed()).getFirst().sentence());
+    }
+
+    @Test
+    void aFailureOfTheAttributesIsNoPass() throws InterruptedException {
+        failing = "--update";
+        checks.repeat(DOCUMENT);
+        assertEquals(1, findings().size());
+        assertEquals(List.of(MissedPrecheck.Reason.NOT_ASKED), missed());
+        failing = "--query";
+        assertEquals(List.of(MissedPrecheck.Reason.REPORTS_UNREADABLE), missed());
+    }
+
+    @Test
+    void aReportThatIsTooLongSaysSoAndFitsAnArgument() {
+        var wide =
+                new PrecheckResult.Lacks(
+                        "web", MigrationProblem.Kind.FILE_MISSING, "/" + "\u30c7".repeat(100));
+        String text =
+                new PrecheckReport(REPORTED, 0, "b00t", Collections.nCopies(1000, wide)).format();
+        assertTrue(text.getBytes(StandardCharsets.UTF_8).length < 128 * 1024);
+        attributes.put(PrecheckReport.ATTRIBUTE, text);
+        assertEquals(List.of(MissedPrecheck.Reason.TRUNCATED), missed());
+    }
+
+    @Test
+    void anOldOrMalformedReportIsIgnored() {
+        now = REPORTED.plus(Duration.ofMinutes(16));
+        assertEquals(List.of(), findings());
+        assertEquals(List.of(MissedPrecheck.Reason.NO_REPORT), missed());
+
+        now = REPORTED;
+        attributes.put(PrecheckReport.ATTRIBUTE, "soon 0 b00t|web file-missing /a");
+        assertEquals(List.of(), findings());
+        attributes.put(PrecheckReport.ATTRIBUTE, report(0) + "||web|web cpu-differs x");
+        assertEquals(1, findings().size());
+    }
+}
