@@ -1,6 +1,7 @@
 package io.systole.control.migration;
 
 import io.systole.control.report.MigrationProgress;
+import io.systole.model.GuestKind;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,12 @@ public interface Hypervisor {
     ///
     /// @param parameters the parameters of its agent on this host
     record Guest(String resource, Map<String, String> parameters) {
+        public GuestKind kind() {
+            return parameters.containsKey("config")
+                    ? GuestKind.ofLibvirt(libvirtUri())
+                    : GuestKind.XL;
+        }
+
         public boolean isXen() {
             return !parameters.containsKey("config");
         }
