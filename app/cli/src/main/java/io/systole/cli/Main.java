@@ -6,6 +6,7 @@ import io.systole.cli.command.CommandLines;
 import io.systole.cli.command.CompletionCommand;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.ManPages;
+import io.systole.cli.command.WaitNotices;
 import io.systole.cli.conformance.Conformance;
 import io.systole.cli.dev.Dev;
 import io.systole.cli.live.ClusterCommands;
@@ -65,6 +66,7 @@ public final class Main implements Runnable {
     private Main() {}
 
     public static void main(String[] arguments) {
+        WaitNotices.start();
         System.exit(run(arguments));
     }
 

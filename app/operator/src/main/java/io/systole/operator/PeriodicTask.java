@@ -1,9 +1,13 @@
 package io.systole.operator;
 
 import io.systole.control.report.TaskStatus;
+import io.systole.pacemaker.tools.HostSlowness;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
 
-/// A step of `systoled` that is repeated forever in a thread of its own.
+/// A step of `systoled` that is repeated forever in a thread of its own, less often while it falls behind on an overloaded host.
 ///
 /// An exception in the step is a bug. It is reported as a failure of the task, and the step is repeated. The daemon does not
 /// exit, because repeated exits would leave gaps in the journal.
@@ -14,6 +18,11 @@ record PeriodicTask(
         String name, Pause pause, TaskStatus status, String consequence, Runnable step) {
     /// The scheduler recurses along chains of dependencies. Only the part of the stack that is used costs memory.
     private static final int STACK = 64 * 1024 * 1024;
+
+    private static final Duration SLOW_STEP = Duration.ofMillis(250);
+
+    /// Short, because some tasks protect data.
+    private static final Duration LONGEST_REST = Duration.ofSeconds(10);
 
     /// The wait between two steps.
     @FunctionalInterface
@@ -36,10 +45,24 @@ record PeriodicTask(
     }
 
     void repeat() throws InterruptedException {
+        Duration previous = Duration.ZERO;
         while (true) {
+            long began = System.nanoTime();
             runOnce();
+            Duration latest = Duration.ofNanos(System.nanoTime() - began);
+            Thread.sleep(rest(previous, latest, HostSlowness::now));
+            previous = latest;
             pause.await();
         }
+    }
+
+    /// Returns the time to add to the pause, given the durations of the last two steps. A task that keeps being slow on an
+    /// overloaded host rests twice as long as it works. A single long step is real work, and delays nothing.
+    static Duration rest(Duration previous, Duration latest, Supplier<HostSlowness> slowness) {
+        Duration usual = Collections.min(List.of(previous, latest));
+        return usual.compareTo(SLOW_STEP) < 0 || !slowness.get().isOverloaded()
+                ? Duration.ZERO
+                : Collections.min(List.of(usual.multipliedBy(2), LONGEST_REST));
     }
 
     void runOnce() {

@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.pacemaker.live.FailingTasks;
+import io.systole.pacemaker.tools.HostSlowness;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PeriodicTaskTest {
     private final List<String> log = new ArrayList<>();
@@ -36,5 +40,23 @@ class PeriodicTaskTest {
                                 "It does not work (java.lang.IllegalStateException: planted). This is a bug"),
                 log::toString);
         assertEquals("It works again.", log.getLast());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "slow twice,             3, 1000,  1500,  2000",
+        "very slow,              3, 60000, 60000, 10000",
+        "one long step,          3, 10,    4000,  0",
+        "quick despite the load, 3, 100,   100,   0",
+        "slow without overload,  1, 5000,  5000,  0"
+    })
+    void aTaskRestsOnlyWhileItFallsBehindOnAnOverloadedHost(
+            String name, int factor, int previous, int latest, int rest) {
+        assertEquals(
+                Duration.ofMillis(rest),
+                PeriodicTask.rest(
+                        Duration.ofMillis(previous),
+                        Duration.ofMillis(latest),
+                        () -> new HostSlowness(factor)));
     }
 }

@@ -1,6 +1,7 @@
 package io.systole.schedulerd;
 
 import io.systole.pacemaker.libqb.IpcClient;
+import io.systole.pacemaker.tools.HostSlowness;
 import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.pacemaker.wire.MessageWriter;
 import java.io.IOException;
@@ -15,16 +16,31 @@ import java.util.Optional;
 /// and is the self-test of `switch-scheduler try`.
 public final class SchedulerTraining {
     private static final int BUFFER_SIZE = 128 * 1024;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /// For each answer. It can't grow further on a slow host: the real daemon would end itself after 100 s.
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    private static final int TIMED_OUT = 75;
 
     private SchedulerTraining() {}
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        if (answersAll()) return;
-        System.err.printf(
-                "Systole's scheduler has not answered within %d s. If this host is overloaded, repeat the command later.%n",
-                TIMEOUT.toSeconds());
-        System.exit(1);
+    public static void main(String[] arguments) throws InterruptedException {
+        try {
+            if (answersAll()) return;
+            System.err.println(
+                    HostSlowness.now()
+                                    .explain(
+                                            "It has not answered within %d s"
+                                                    .formatted(TIMEOUT.toSeconds()),
+                                            "this host may be too slow")
+                            + ". Repeat the command when the host is idle.");
+            System.exit(TIMED_OUT);
+        } catch (IOException | RuntimeException | LinkageError failure) {
+            System.err.printf(
+                    "It can't run (%s). Check that /tmp and /dev/shm have room, and that libqb is installed.%n",
+                    failure);
+            System.exit(1);
+        }
     }
 
     private static boolean answersAll() throws IOException, InterruptedException {

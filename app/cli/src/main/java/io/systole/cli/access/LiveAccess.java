@@ -48,7 +48,11 @@ public final class LiveAccess implements ClusterAccess {
                     new RealTime(user),
                     named -> isStock ? Policy.PACEMAKER : named.orElse(Policy.PACEMAKER));
         } catch (ToolException failure) {
-            throw failure(failure);
+            // A command connects before it changes anything.
+            throw failure(
+                    failure.reason() == Reason.TIMEOUT
+                            ? failure.followedBy("Nothing has been changed.")
+                            : failure);
         }
     }
 

@@ -109,8 +109,9 @@ public final class SchedulerCommand extends Command {
             Approval consent,
             Optional<String> why,
             HandoverOperation operation) {
+        Handover handover = handover(subcommand);
         try {
-            return switch (operation.fulfil(handover(subcommand), consent)) {
+            return switch (operation.fulfil(handover, consent)) {
                 case HandoverResult.Done(var text) -> {
                     if (consent != Approval.PLAN_ONLY) why.ifPresent(it -> note(it, subcommand));
                     subcommand.out().println(text);
@@ -126,7 +127,16 @@ public final class SchedulerCommand extends Command {
                 }
             };
         } catch (ToolException failure) {
-            throw failure(failure);
+            boolean isLate = failure.reason() == ToolException.Reason.TIMEOUT;
+            // A failed exchange says by itself what it has left behind.
+            throw failure(
+                    !handover.mayHaveChanged()
+                                    && (isLate || failure.reason() == ToolException.Reason.FAILED)
+                            ? failure.followedBy("Nothing has been changed.")
+                            : isLate
+                                    ? failure.followedBy(
+                                            "`systole scheduler status` shows the present state.")
+                                    : failure);
         }
     }
 

@@ -67,6 +67,22 @@ class SchedulerCommandTest {
     }
 
     @Test
+    void aFailedSelfTestSaysThatNothingHasBeenChanged() {
+        Programs slow =
+                (_, command) ->
+                        switch (command.getLast()) {
+                            case "which" -> said("stock");
+                            case "runs" -> said("no");
+                            case "try" -> new Result(75, "", "It has not answered.");
+                            default -> new Result(102, "", "not connected");
+                        };
+        assertEquals(75, run(slow, "use", "systole"));
+        assertEquals(
+                "Systole's scheduler has failed its self-test on this host. It has not answered. Nothing has been changed.",
+                err.toString().strip().replaceAll("\\s+", " "));
+    }
+
+    @Test
     void aRefusalChangesNothingAndNamesTheHost() {
         assertEquals(12, run(MIXED, "policy", "continuity"));
         assertTrue(err.toString().contains("xen2"), err.toString());

@@ -3,6 +3,7 @@ package io.systole.operator.helper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.host.helper.HelperService;
+import io.systole.pacemaker.tools.HostSlowness;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,7 +24,7 @@ final class HelperServer {
     /// The idle time before it exits: longer than the pause between two prechecks.
     private static final Duration IDLE = Duration.ofMinutes(2);
 
-    /// A hung mount must not hold up the caller forever.
+    /// A hung mount must not hold up the caller forever. It grows with the [HostSlowness].
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     /// In bytes: enough for the names and versions of many thousand VMs.
@@ -63,19 +64,24 @@ final class HelperServer {
         return service.ask(request.toString(UTF_8));
     }
 
+    private static String await(CompletableFuture<String> answer) {
+        for (int round = 1; ; round++) {
+            answer.copy().completeOnTimeout("", LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+            if (answer.isDone()) return answer.join();
+            HostSlowness slowness = HostSlowness.now();
+            if (round >= slowness.factor())
+                return slowness.explain("no answer within a minute", "a mount may hang");
+        }
+    }
+
     private void answer(SocketChannel connection) {
         try (connection) {
-            String answer =
+            var answer =
                     CompletableFuture.supplyAsync(() -> ask(connection), threads)
                             .exceptionally(bug ->
                                     "a bug in Systole, please report it with the archive of `systole report`: "
-                                            + bug.getCause())
-                            .completeOnTimeout(
-                                    "no answer within a minute; a mount may hang",
-                                    LIMIT.toSeconds(),
-                                    TimeUnit.SECONDS)
-                            .join();
-            Channels.newOutputStream(connection).write((answer + "\n").getBytes(UTF_8));
+                                            + bug.getCause());
+            Channels.newOutputStream(connection).write((await(answer) + "\n").getBytes(UTF_8));
         } catch (IOException gone) {
             // systoled has ended, and its next run asks again.
         }

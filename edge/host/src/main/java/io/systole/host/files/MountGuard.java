@@ -1,7 +1,9 @@
 package io.systole.host.files;
 
 import io.systole.host.files.MountTable.Mount;
+import io.systole.pacemaker.tools.HostSlowness;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +41,9 @@ public final class MountGuard {
         private static final long serialVersionUID = 1L;
 
         HungMountException(Mount mount) {
-            super("the mount %s does not answer".formatted(mount.directory()));
+            super(
+                    HostSlowness.now()
+                            .explain("the mount %s does not answer".formatted(mount.directory())));
         }
     }
 
@@ -119,6 +123,15 @@ public final class MountGuard {
                 .toList();
     }
 
+    /// Returns whether a process runs or waits for a processor, and so does not wait in a mount.
+    private static boolean isRunnable(Process process) {
+        try {
+            return Files.readString(Path.of("/proc/" + process.pid(), "stat")).contains(") R ");
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+
     private static boolean isWithin(Duration time, long nanos) {
         return System.nanoTime() - nanos < time.toNanos();
     }
@@ -174,7 +187,12 @@ public final class MountGuard {
                             .start();
             probe = started;
             try {
-                return started.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
+                for (int round = 1;
+                        !started.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
+                        round++)
+                    if (round == HostSlowness.MAX_FACTOR || !isRunnable(started))
+                        return !started.isAlive();
+                return true;
             } finally {
                 started.destroyForcibly();
             }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.definition.DomainHosts;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.HostSlowness;
+import io.systole.pacemaker.tools.Wait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,6 +21,7 @@ import java.util.function.Function;
 /// Accesses the definitions and hypervisors of the hosts by running `host.sh` there over ssh. The command line is constant;
 /// names, paths and definitions are only data on the standard input, so no shell interprets them and no process list shows them.
 public final class SshHosts implements DomainHosts {
+    private static final int CONNECT_SECONDS = 10;
     private static final int BASE_SECONDS = 60;
 
     /// A trial of the hook starts a domain, and has limits of its own, which must end it first.
@@ -41,7 +44,7 @@ public final class SshHosts implements DomainHosts {
                                 "-o",
                                 "BatchMode=yes",
                                 "-o",
-                                "ConnectTimeout=10",
+                                "ConnectTimeout=" + CONNECT_SECONDS * HostSlowness.now().factor(),
                                 "--",
                                 host.value(),
                                 "sh"));
@@ -57,8 +60,9 @@ public final class SshHosts implements DomainHosts {
         if (calls.isEmpty()) return List.of();
         var replies = new ArrayList<Reply>();
         var errors = new ArrayList<String>();
-        try {
-            for (String line : run(host, input(calls), seconds(calls)).lines().toList())
+        int seconds = seconds(calls) * HostSlowness.now().factor();
+        try (var _ = Wait.begin(host.value())) {
+            for (String line : run(host, input(calls, seconds), seconds).lines().toList())
                 if (line.matches("reply:\\d+:[\\w+/=]*")) replies.add(reply(line.split(":", -1)));
                 else if (!line.isBlank()) errors.add(line.strip());
         } catch (IOException failure) {
@@ -70,10 +74,9 @@ public final class SshHosts implements DomainHosts {
     }
 
     /// Returns the script and the calls as one compound command, so that the shell runs nothing if the input is truncated.
-    static String input(List<Call> calls) throws IOException {
+    static String input(List<Call> calls, int seconds) throws IOException {
         // Ending ssh would not end the shell on the other host, which may wait in a hung mount.
-        var text =
-                new StringBuilder("{\ntimeout -k 5 %d sh <<'SCRIPT'\n".formatted(seconds(calls)));
+        var text = new StringBuilder("{\ntimeout -k 5 %d sh <<'SCRIPT'\n".formatted(seconds));
         try (InputStream script = SshHosts.class.getResourceAsStream("host.sh")) {
             text.append(new String(Objects.requireNonNull(script).readAllBytes(), UTF_8));
         }
@@ -115,7 +118,7 @@ public final class SshHosts implements DomainHosts {
             var errors = reading(process.getErrorStream());
             Thread.startVirtualThread(() -> write(process.getOutputStream(), input));
             if (!process.waitFor(seconds, TimeUnit.SECONDS))
-                throw new IOException(Reply.LATE + seconds + " s");
+                throw new IOException(HostSlowness.now().explain(Reply.LATE + seconds + " s"));
             // Drops a truncated last line.
             return output.join().substring(0, output.join().lastIndexOf('\n') + 1) + errors.join();
         } catch (InterruptedException ended) {

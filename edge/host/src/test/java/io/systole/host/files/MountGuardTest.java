@@ -65,4 +65,13 @@ class MountGuardTest {
         server.complete("back");
         awaitAnswer();
     }
+
+    @Test
+    void aProbeThatOnlyNeedsTheProcessorIsNoHungMount() throws IOException {
+        // It computes for one and a half times the limit.
+        String busy =
+                "end=$((${EPOCHREALTIME//[.,]} + 1500000)); while ((${EPOCHREALTIME//[.,]} < end)); do :; done";
+        var patient = new MountGuard(root, List.of("bash", "-c", busy), Duration.ofSeconds(1));
+        assertEquals("read", patient.access(nfs, () -> "read"));
+    }
 }

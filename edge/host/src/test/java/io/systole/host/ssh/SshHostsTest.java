@@ -117,7 +117,7 @@ class SshHostsTest {
     @Test
     void anInputThatIsCutOffWritesNothing() throws IOException {
         var write = write(directory + "/db.xml", "x".repeat(300), Optional.empty());
-        int length = SshHosts.input(List.of(write)).length();
+        int length = SshHosts.input(List.of(write), 61).length();
         for (int missing : new int[] {2, 6, 47, 207})
             assertEquals(
                     Outcome.UNREACHABLE,

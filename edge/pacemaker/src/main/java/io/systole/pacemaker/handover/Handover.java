@@ -50,6 +50,7 @@ public final class Handover {
     private final HandoverForecaster forecaster;
     private final HandoverWait waiting;
     private final Consumer<String> progress;
+    private boolean mayHaveChanged;
 
     /// @param pollInterval counts as one second of waiting; zero in tests
     /// @param progress     receives progress messages
@@ -64,6 +65,11 @@ public final class Handover {
         this.forecaster = forecaster;
         this.waiting = new HandoverWait(pollInterval);
         this.progress = progress;
+    }
+
+    /// Returns whether a step that changes this host or the cluster has begun, for the message about a failure.
+    public boolean mayHaveChanged() {
+        return mayHaveChanged;
     }
 
     public SchedulerStatus status() throws ToolException {
@@ -100,6 +106,7 @@ public final class Handover {
         if (before.isEmpty()) {
             if (approval == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
             local.tryOut();
+            mayHaveChanged = true;
             local.useSystole();
             return new Done(NOT_RUNNING + " Systole will decide here from its next start on.");
         }
@@ -158,6 +165,7 @@ public final class Handover {
             return new Done("Pacemaker's own scheduler is the one of this host already.");
         if (before.isEmpty()) {
             if (approval == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
+            mayHaveChanged = true;
             local.useStock();
             return new Done(
                     NOT_RUNNING + " Its own scheduler will decide here from its next start on.");
@@ -172,6 +180,7 @@ public final class Handover {
                       2. systole scheduler use stock           on each host, the DC last
                     `systole scheduler use stock --yes` does both for this host.\
                     """);
+        mayHaveChanged |= isContinuity && approval == Approval.GIVEN;
         var objection =
                 isContinuity && approval == Approval.GIVEN
                         ? new ContinuityExit(cluster, forecaster, waiting, progress).prepare()
@@ -219,6 +228,7 @@ public final class Handover {
     /// Completes an interrupted exchange.
     public HandoverResult finish() throws ToolException {
         if (status().exchange().isEmpty()) return new Done("No exchange is unfinished.");
+        mayHaveChanged = true;
         local.finish();
         return new Done(
                 "The exchange is finished. `systole scheduler status` shows which scheduler each host has now.");
@@ -250,6 +260,7 @@ public final class Handover {
                                 new PlanSource.Systole(policy)),
                         approval);
         if (objection.isPresent()) return objection.get();
+        mayHaveChanged = true;
         cluster.setClusterOption(POLICY, policy.toString());
         return new Done("The policy is %s from now on.".formatted(policy));
     }
@@ -293,6 +304,7 @@ public final class Handover {
         for (String host : cluster.attribute(TURN).keySet())
             if (!host.equals(here))
                 progress.accept("Waiting for the exchange of the scheduler on %s.".formatted(host));
+        mayHaveChanged = true;
         progress.accept("Exchanging the scheduler daemon of %s.".formatted(here));
     }
 
@@ -320,7 +332,9 @@ public final class Handover {
         SchedulerStatus status = status();
         if (status.exchange().isEmpty()) return status;
         progress.accept(status.exchange().get().sentence() + " That comes first.");
-        if (approval != Approval.PLAN_ONLY) local.finish();
+        if (approval == Approval.PLAN_ONLY) return status;
+        mayHaveChanged = true;
+        local.finish();
         return status();
     }
 

@@ -1,7 +1,9 @@
 package io.systole.pacemaker.live;
 
 import io.systole.cib.document.Element;
+import io.systole.pacemaker.tools.HostSlowness;
 import io.systole.pacemaker.tools.ToolException;
+import io.systole.pacemaker.tools.Wait;
 import io.systole.pacemaker.watch.CibWatch;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,18 +41,26 @@ final class LatestCib {
     }
 
     /// @param usual   the timeout if the CIB manager is absent
-    /// @param longest the timeout if the CIB manager is present, but slow
+    /// @param longest the timeout if the CIB manager is present, but slow. It grows with the [HostSlowness]
     void awaitFirst(CibWatch watch, Duration usual, Duration longest) throws ToolException {
-        for (long round = 0; round < longest.dividedBy(usual); round++) {
-            if (await(_ -> true, usual).isPresent()) return;
-            if (watch.manager() != CibWatch.Manager.PRESENT) break;
+        try (var _ = Wait.begin("Pacemaker's CIB manager")) {
+            long rounds = longest.dividedBy(usual);
+            for (long round = 1; await(_ -> true, usual).isEmpty(); round++)
+                if (watch.manager() != CibWatch.Manager.PRESENT
+                        || round >= rounds * HostSlowness.now().factor()) throw failure(watch);
         }
+    }
+
+    private static ToolException failure(CibWatch watch) {
         String problem = watch.problem().orElse("it returns no CIB");
-        throw switch (watch.manager()) {
+        return switch (watch.manager()) {
             case PRESENT ->
                     new ToolException(
                             ToolException.Reason.TIMEOUT,
-                            "Pacemaker runs on this host, but has not answered in time. Look at the host's load, or ask on another host.");
+                            HostSlowness.now()
+                                            .explain(
+                                                    "Pacemaker runs on this host, but has not answered in time")
+                                    + ". Try again, or on another host.");
             case UNREADABLE ->
                     new ToolException(
                             ToolException.Reason.FAILED,

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The real [Programs]: starts child processes, and reads node attributes directly from Pacemaker's attribute daemon.
@@ -30,6 +31,16 @@ final class LocalPrograms implements Programs {
                             HeaderLayout.of(
                                     new PacemakerTools(new LocalPrograms()).installedVersion()));
 
+    private final Supplier<HostSlowness> slowness;
+
+    LocalPrograms() {
+        this(HostSlowness::now);
+    }
+
+    LocalPrograms(Supplier<HostSlowness> slowness) {
+        this.slowness = slowness;
+    }
+
     @Override
     public Optional<Map<String, String>> nodeAttribute(String name) {
         return ATTRIBUTES.query(name);
@@ -37,16 +48,36 @@ final class LocalPrograms implements Programs {
 
     @Override
     public Result run(Duration timeout, List<String> command) throws ToolException {
+        return run(timeout, false, command);
+    }
+
+    @Override
+    public Result runPatiently(Duration timeout, List<String> command) throws ToolException {
+        return run(timeout, true, command);
+    }
+
+    private Result run(Duration timeout, boolean isPatient, List<String> command)
+            throws ToolException {
+        // The arguments may be a long report, or hold a secret.
+        String name = "`%s`".formatted(command.getFirst().replaceFirst(".*/", ""));
         Process process = start(command);
-        try {
+        try (var _ = Wait.begin(name)) {
             process.getOutputStream().close();
             var output = reading(process.getInputStream());
             var errors = reading(process.getErrorStream());
-            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS))
+            for (int round = 1;
+                    !process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
+                    round++) {
+                HostSlowness now = slowness.get();
+                if (isPatient && round < now.factor()) continue;
+                // The text of a lasting failure must not change with the load.
+                String limit =
+                        now.isOverloaded() || round > 1
+                                ? "in time"
+                                : "within %d s".formatted(timeout.toSeconds());
                 throw new ToolException(
-                        Reason.TIMEOUT,
-                        "`%s` did not end within %d s."
-                                .formatted(String.join(" ", command), timeout.toSeconds()));
+                        Reason.TIMEOUT, now.explain(name + " did not end " + limit) + ".");
+            }
             return new Result(process.exitValue(), output.join().strip(), errors.join().strip());
         } catch (IOException broken) {
             throw new ToolException(Reason.FAILED, command.getFirst() + ": " + broken.getMessage());

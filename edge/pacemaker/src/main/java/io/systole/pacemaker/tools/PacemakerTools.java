@@ -193,7 +193,7 @@ public final class PacemakerTools {
     }
 
     public void setClusterOption(String name, String value) throws ToolException {
-        run("crm_attribute", "--type", "crm_config", "--name", name, "--update", value);
+        runChange("crm_attribute", "--type", "crm_config", "--name", name, "--update", value);
     }
 
     /// Returns whether a service is enabled in systemd, or empty if that is unknown.
@@ -228,12 +228,12 @@ public final class PacemakerTools {
 
     /// Deletes the history of a resource, so that it is probed again on all hosts. Nothing is interrupted.
     public void refresh(String resource) throws ToolException {
-        run("crm_resource", "--refresh", "--resource", resource);
+        runChange("crm_resource", "--refresh", "--resource", resource);
     }
 
     /// Refreshes a resource on one host only.
     public void refresh(String resource, String host) throws ToolException {
-        run("crm_resource", "--refresh", "--resource", resource, "--node", host);
+        runChange("crm_resource", "--refresh", "--resource", resource, "--node", host);
     }
 
     /// Fences a host, and waits for the result.
@@ -268,7 +268,7 @@ public final class PacemakerTools {
 
     /// Confirms to the cluster that a lost host is off.
     public void confirmOff(String host) throws ToolException {
-        run("stonith_admin", "--confirm", host);
+        runChange("stonith_admin", "--confirm", host);
     }
 
     /// Returns the finished fencing attempts, the latest first.
@@ -311,7 +311,7 @@ public final class PacemakerTools {
                     new ArrayList<>(
                             List.of("cibadmin", "--patch", "--sync-call", "--xml-file", file));
             user.ifPresent(it -> command.addAll(List.of("--user", it)));
-            run(command.toArray(String[]::new));
+            runChange(command.toArray(String[]::new));
         }
     }
 
@@ -335,12 +335,24 @@ public final class PacemakerTools {
         return requireSuccess(start(command), command);
     }
 
+    /// Pacemaker may have received a change although its tool has not ended.
+    private void runChange(String... command) throws ToolException {
+        try {
+            run(command);
+        } catch (ToolException failure) {
+            throw failure.reason() == Reason.TIMEOUT
+                    ? failure.followedBy(
+                            "The change may have been made all the same: check `systole status` before you repeat it.")
+                    : failure;
+        }
+    }
+
     private Result start(String... command) throws ToolException {
-        Result result = programs.run(LIMIT, List.of(command));
+        Result result = programs.runPatiently(LIMIT, List.of(command));
         // Until 3.0.1, cibadmin exits with ERROR when the CIB manager needed a new copy of the CIB.
         // A retry is safe: a patch names its version, so none applies twice.
         boolean isRetryable = command[0].equals("cibadmin") && result.exitCode() == ERROR;
-        return isRetryable ? programs.run(LIMIT, List.of(command)) : result;
+        return isRetryable ? programs.runPatiently(LIMIT, List.of(command)) : result;
     }
 
     private static Result requireSuccess(Result result, String... command) throws ToolException {
@@ -363,14 +375,18 @@ public final class PacemakerTools {
             case TIMEOUT ->
                     throw new ToolException(
                             Reason.TIMEOUT,
-                            "The cluster did not answer `%s` in time. Is there a DC (crm_mon)?"
-                                    .formatted(command[0]));
+                            HostSlowness.now()
+                                            .explain(
+                                                    "The cluster did not answer `%s` in time"
+                                                            .formatted(command[0]),
+                                                    "it may have no DC (see crm_mon)")
+                                    + ".");
             default ->
                     throw new ToolException(
                             Reason.FAILED,
                             "`%s` ended with code %d: %s"
                                     .formatted(
-                                            String.join(" ", command),
+                                            command[0],
                                             result.exitCode(),
                                             result.errors().isEmpty()
                                                     ? result.output()

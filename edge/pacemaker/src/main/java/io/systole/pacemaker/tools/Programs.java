@@ -17,6 +17,11 @@ public interface Programs {
     /// @throws ToolException if it isn't installed or times out, but not because of its exit code
     Result run(Duration timeout, List<String> command) throws ToolException;
 
+    /// Like [#run], for a timeout that only guards against a hang: it grows with the [HostSlowness].
+    default Result runPatiently(Duration timeout, List<String> command) throws ToolException {
+        return run(timeout, command);
+    }
+
     /// Returns the values of a node attribute by host, if they can be had without a program.
     default Optional<Map<String, String>> nodeAttribute(String name) {
         return Optional.empty();

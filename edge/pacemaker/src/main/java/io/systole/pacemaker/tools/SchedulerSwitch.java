@@ -63,7 +63,12 @@ public final class SchedulerSwitch {
 
     /// Runs Systole's scheduler daemon on test requests, apart from the cluster.
     public void tryOut() throws ToolException {
-        run("try");
+        Result result = start("try");
+        if (result.exitCode() != 0)
+            throw new ToolException(
+                    result.exitCode() == TIMEOUT ? Reason.TIMEOUT : Reason.FAILED,
+                    "Systole's scheduler has failed its self-test on this host. "
+                            + (result.errors() + " " + result.output()).strip());
     }
 
     /// Makes Systole the scheduler of this host, and replaces a running daemon of Pacemaker.

@@ -31,6 +31,11 @@ public final class ToolException extends Exception {
         return reason;
     }
 
+    /// Returns this failure with one more sentence.
+    public ToolException followedBy(String sentence) {
+        return new ToolException(reason, getMessage() + " " + sentence);
+    }
+
     @Override
     public String getMessage() {
         return String.valueOf(super.getMessage());

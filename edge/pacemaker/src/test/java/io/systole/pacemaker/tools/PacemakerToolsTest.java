@@ -50,6 +50,24 @@ class PacemakerToolsTest {
     }
 
     @Test
+    void aChangeThatTimesOutMayHaveBeenMade() {
+        var late =
+                assertThrows(
+                        ToolException.class,
+                        () -> tools(1, 124).change(SEEN, CHANGED, Optional.empty()));
+        assertTrue(late.getMessage().contains("may have been made"), late.getMessage());
+    }
+
+    @Test
+    void aFailedToolIsNamedWithoutItsPayload() {
+        var failure =
+                assertThrows(
+                        ToolException.class,
+                        () -> tools(1, 1).setPrivateAttribute("systole-load", "1 1.00"));
+        assertEquals("`attrd_updater` ended with code 1: said why", failure.getMessage());
+    }
+
+    @Test
     void whereNothingDiffersNothingIsWritten() throws ToolException {
         tools(0, 1).change(SEEN, SEEN, Optional.empty());
     }

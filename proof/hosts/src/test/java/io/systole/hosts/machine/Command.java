@@ -26,7 +26,9 @@ public record Command(String line, int exitCode, String output) {
         try {
             Process process = start(words);
             process.getOutputStream().close();
-            String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            // Whether `systole` prints these notices depends on the load of this machine.
+            output = output.replaceAll("(?m)^Still waiting for .*\n", "").strip();
             return new Command(String.join(" ", words), process.waitFor(), output);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
