@@ -2,11 +2,11 @@ package io.systole.scheduler;
 
 import io.systole.model.Behavior;
 import io.systole.scheduler.graph.GraphWriter;
-import io.systole.scheduler.hold.PostponedRecoveries;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.PlanCost;
 import io.systole.scheduler.outage.PlanFaults;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.recovery.PostponedRecoveries;
 import io.systole.scheduler.recovery.UrgentActions;
 import io.systole.scheduler.verification.PlanVerifier;
 import java.util.LinkedHashSet;

@@ -2,11 +2,11 @@ package io.systole.scheduler;
 
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
+import io.systole.scheduler.candidate.PacemakerPlacement;
+import io.systole.scheduler.candidate.RoomCandidates;
+import io.systole.scheduler.candidate.TargetRotation;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.hold.HoldPlanner;
-import io.systole.scheduler.hold.PacemakerPlacement;
-import io.systole.scheduler.hold.RoomCandidates;
-import io.systole.scheduler.hold.TargetRotation;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;

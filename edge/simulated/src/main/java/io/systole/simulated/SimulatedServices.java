@@ -9,7 +9,7 @@ import io.systole.control.workflow.ServiceCheck;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-import io.systole.scheduler.migrationhistory.ServiceWait;
+import io.systole.scheduler.service.ServiceWait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -12,6 +12,8 @@ import io.systole.cib.xml.ReadResult;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.request.ChangePlan;
+import io.systole.control.request.ChangePlanText;
+import io.systole.control.request.MigrateResource;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
 import io.systole.control.text.WhyText;
@@ -37,7 +39,7 @@ class FailedMigrationTest {
     private static final NodeName N2 = new NodeName("n2");
     private static final NodeName N3 = new NodeName("n3");
     private static final String POST_COPY = "--postcopy --postcopy-after-precopy";
-    private static final Request MIGRATE = new Request.MigrateResource("db", N2);
+    private static final Request MIGRATE = new MigrateResource("db", N2);
 
     private static final String DOCUMENT =
             """
@@ -133,7 +135,7 @@ class FailedMigrationTest {
     @ValueSource(strings = {"n1", "n3"})
     void aVmThatHasMigratedIsStartedAsAHostJoins(NodeName target) {
         for (NodeName host : List.of(N2, target)) {
-            var request = new Request.MigrateResource("db", host);
+            var request = new MigrateResource("db", host);
             assertInstanceOf(Progress.Done.class, carryOut(request));
         }
         setRole("Stopped");
@@ -176,10 +178,10 @@ class FailedMigrationTest {
 
     @Test
     void aRestartAfterPostCopyIsAnnouncedAndReported() {
-        assertEquals(List.of(), ChangePlan.of(now(), MIGRATE).notes(MIGRATE));
+        assertEquals(List.of(), new ChangePlanText(ChangePlan.of(now(), MIGRATE)).notes(MIGRATE));
         cluster = cluster(POST_COPY);
         assertSays(
-                ChangePlan.of(now(), MIGRATE).notes(MIGRATE).toString(),
+                new ChangePlanText(ChangePlan.of(now(), MIGRATE)).notes(MIGRATE).toString(),
                 "may have to be restarted");
         departures.add(new Fault.Fails(Fault.Done.NOTHING));
 

@@ -15,8 +15,11 @@ import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.plan.RunPlan;
 import io.systole.control.request.ChangePlan;
+import io.systole.control.request.ChangePlanText;
+import io.systole.control.request.MigrateResource;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
+import io.systole.control.request.UndrainHosts;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
@@ -45,7 +48,7 @@ class HostFactsTest {
     private static final NodeName N1 = new NodeName("n1");
     private static final NodeName N2 = new NodeName("n2");
     private static final NodeName N3 = new NodeName("n3");
-    private static final Request MIGRATE = new Request.MigrateResource("db", N2);
+    private static final Request MIGRATE = new MigrateResource("db", N2);
     private static final String DOCUMENT =
             """
             <cib validate-with='pacemaker-3.9' crm_feature_set='3.19.0'><configuration><crm_config/>
@@ -82,7 +85,9 @@ class HostFactsTest {
         Request drain = Request.drain(N1);
         ChangePlan plan = ChangePlan.of(reported(), drain);
         assertEquals(ChangePlan.Verdict.LIVE, plan.verdict());
-        assertSays(plan.notes(drain), "db can't migrate from n1 until its backup has ended");
+        assertSays(
+                new ChangePlanText(plan).notes(drain),
+                "db can't migrate from n1 until its backup has ended");
         make(drain, false);
         cluster.runTo(cluster.now().plusSeconds(2 * 3600));
         assertEquals(List.of(), calls);
@@ -101,7 +106,9 @@ class HostFactsTest {
         RunPlan run = RunPlan.of(reported(), List.of(N2, N1), false);
         assertEquals(Optional.empty(), run.obstacle());
         assertEquals(ChangePlan.Verdict.LIVE, run.verdict());
-        assertSays(run.turns().getLast().drain().awaitedJobs().toList(), "its backup has ended");
+        assertSays(
+                new ChangePlanText(run.turns().getLast().drain()).awaitedJobs().toList(),
+                "its backup has ended");
     }
 
     @Test
@@ -291,7 +298,7 @@ class HostFactsTest {
         make(MIGRATE, true);
         pass(120);
         assertRunsOn(N2);
-        make(new Request.MigrateResource("db", N1), false);
+        make(new MigrateResource("db", N1), false);
         pass(120);
         standby(N1);
         pass(120);
@@ -319,8 +326,10 @@ class HostFactsTest {
         make(Request.drain(N1), false);
         pass(120);
         lacksDefinition(N1);
-        var undrain = new Request.UndrainHosts(List.of(N1), false);
-        assertSays(plan(undrain, false).notes(undrain), "db is left on n2. db can't migrate to n1");
+        var undrain = new UndrainHosts(List.of(N1), false);
+        assertSays(
+                new ChangePlanText(plan(undrain, false)).notes(undrain),
+                "db is left on n2. db can't migrate to n1");
         make(undrain, false);
         pass(60);
         assertInstanceOf(Progress.Done.class, undrain.progress(view()));

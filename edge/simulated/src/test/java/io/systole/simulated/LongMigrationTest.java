@@ -14,8 +14,8 @@ import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
 import io.systole.control.request.CancelMigration;
 import io.systole.control.request.ChangePlan;
+import io.systole.control.request.MigrateResource;
 import io.systole.control.request.Progress;
-import io.systole.control.request.Request;
 import io.systole.control.request.RestartResource;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
@@ -341,8 +341,7 @@ class LongMigrationTest {
         besideBig(cluster, document -> MigrationRule.begin(document, "small", N4, cluster.now()));
 
         assertInstanceOf(
-                Progress.Done.class,
-                new Request.MigrateResource("small", N4).progress(view(cluster)));
+                Progress.Done.class, new MigrateResource("small", N4).progress(view(cluster)));
         assertTrue(MigrationRule.isUnderWay(cluster.document(), "big"));
         follow(cluster, 600, () -> {});
         assertEquals(Optional.of(N3), cluster.running().host("big"));

@@ -39,36 +39,44 @@ final class Tables {
                     "scheduler",
                     """
                     inventory    |
-                    migrationhistory | inventory
+                    transfer     | inventory
+                    migrationhistory | inventory transfer
+                    hostfact     | inventory migrationhistory
+                    service      | inventory
                     alarm        | inventory migrationhistory
-                    situation    | inventory migrationhistory alarm
-                    status       | inventory migrationhistory alarm situation
+                    situation    | inventory transfer migrationhistory hostfact service alarm
+                    status       | inventory transfer migrationhistory hostfact service alarm situation
                     drift        | inventory migrationhistory situation
-                    observe      | inventory migrationhistory alarm situation drift
+                    observe      | inventory transfer migrationhistory hostfact service alarm situation drift
                     constraint   | inventory situation
-                    verification | inventory migrationhistory situation constraint
-                    placement    | inventory migrationhistory situation
+                    verification | inventory migrationhistory hostfact situation constraint
+                    placement    | inventory transfer migrationhistory situation
                     need         | inventory migrationhistory situation constraint placement
-                    preference   | inventory migrationhistory situation constraint placement
+                    preference   | inventory transfer migrationhistory situation constraint placement
                     capacity     | inventory situation placement
                     colocation   | inventory constraint placement
                     promotion    | inventory situation constraint placement colocation
-                    assignment   | inventory migrationhistory situation constraint placement capacity colocation promotion
+                    assignment   | inventory transfer migrationhistory hostfact situation constraint placement capacity colocation promotion
                     plan         | inventory
-                    planning     | inventory situation constraint drift placement plan
-                    probe        | inventory migrationhistory situation placement plan planning
-                    migration    | inventory migrationhistory situation drift placement plan probe
+                    planning     | inventory situation drift constraint placement plan
+                    probe        | inventory transfer migrationhistory situation placement plan planning
+                    migration    | inventory migrationhistory service situation drift placement plan probe
                     recurring    | inventory alarm situation drift placement plan planning
                     notification | inventory situation placement plan planning
-                    operation    | inventory migrationhistory situation constraint drift placement plan planning migration recurring notification
+                    operation    | inventory migrationhistory situation drift constraint placement plan planning migration recurring notification
                     remote       | inventory situation placement plan planning
                     fencing      | inventory migrationhistory situation placement plan planning notification
-                    ordering     | inventory migrationhistory situation constraint need placement plan planning notification
-                    graph        | inventory migrationhistory situation placement plan
-                    outage       | inventory migrationhistory situation constraint need drift placement plan
-                    recovery     | inventory migrationhistory situation placement plan ordering outage
-                    hold         | inventory migrationhistory situation constraint need drift placement plan outage
-                    explain      | inventory migrationhistory alarm situation drift observe constraint placement plan outage recovery
+                    dependency   | inventory situation constraint placement need plan planning
+                    precedence   | inventory situation constraint placement need plan planning
+                    ordering     | inventory situation constraint placement need plan planning notification precedence
+                    graph        | inventory transfer migrationhistory situation placement plan
+                    outage       | inventory migrationhistory hostfact situation drift constraint placement need plan
+                    replanning   | inventory migrationhistory hostfact situation constraint placement need outage
+                    recovery     | inventory transfer migrationhistory service situation constraint placement need plan precedence outage replanning
+                    ban          | inventory hostfact situation constraint placement need plan outage replanning
+                    hold         | inventory transfer migrationhistory situation constraint placement need plan outage replanning ban
+                    candidate    | inventory transfer migrationhistory hostfact situation constraint placement plan outage replanning hold
+                    explain      | inventory transfer migrationhistory hostfact service alarm situation drift observe constraint placement plan outage recovery
                     .            | *
                     """);
 
@@ -210,7 +218,7 @@ final class Tables {
                     """
                     cib        | . document config status rule xml validation patch secret
                     transition | . xml
-                    scheduler  | . migrationhistory observe verification explain outage
+                    scheduler  | . transfer migrationhistory hostfact service observe verification explain outage
                     simulator  | . remedy audit
                     control    | . secret quorum definition edit report view workflow access text xen migration facts history load status why vm request plan execution comparison review diagnosis balance output
                     http       | . json client
@@ -242,7 +250,7 @@ final class Tables {
 
     /// Packages of the scheduler that use the finished plan, and must not use its draft.
     static final List<String> PACKAGES_THAT_USE_THE_FINISHED_PLAN =
-            List.of("graph", "outage", "hold", "explain");
+            List.of("graph", "outage", "replanning", "ban", "hold", "candidate", "explain");
 
     /// All tables in which a row uses only rows above it.
     static List<Table> ordered() {

@@ -12,6 +12,7 @@ import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.MaintenanceRequests.Action;
 import io.systole.control.plan.RunPlan;
 import io.systole.control.request.ChangePlan;
+import io.systole.control.request.ChangePlanText;
 import io.systole.control.text.MaintenanceText;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
@@ -64,7 +65,7 @@ final class MaintenanceActionCommand extends ClusterCommand {
                 !CibValues.hasSameConfiguration(change.before().document(), after.document());
         int exitCode = isChange ? ExitCodes.LIVE : CommandLine.ExitCode.OK;
         if (action == Action.SKIP && isChange) {
-            print(change.text(display.display()));
+            print(new ChangePlanText(change).render(display.display()));
             exitCode = ExitCodes.of(change.verdict());
         }
         if (action == Action.SKIP && run.containsValue(MaintenanceRun.State.WAITING)) {

@@ -5,7 +5,7 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Values;
-import io.systole.control.request.Request;
+import io.systole.control.request.DrainHosts;
 
 /// `systole drain`: puts hosts in standby, so that their VMs migrate away live.
 public final class DrainCommand extends ClusterCommand {
@@ -29,8 +29,7 @@ public final class DrainCommand extends ClusterCommand {
     public Integer call() throws InterruptedException {
         var cluster = connect();
         var request =
-                new Request.DrainHosts(
-                        hosts(cluster, hosts), change.reason.given(), partly.isGiven());
+                new DrainHosts(hosts(cluster, hosts), change.reason.given(), partly.isGiven());
         return new RequestExecution(cluster, change, this).run(request);
     }
 }

@@ -12,6 +12,7 @@ import io.systole.control.execution.RequestSubmission.Checked;
 import io.systole.control.plan.PlanReport;
 import io.systole.control.plan.WhatIf;
 import io.systole.control.request.ChangePlan;
+import io.systole.control.request.ChangePlanText;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
 import io.systole.control.text.Display;
@@ -102,7 +103,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         answer.print(
                 options.format.render(
                         () -> PlanReport.of(plan.before(), WhatIf.of(request)),
-                        () -> plan.text(request, display)));
+                        () -> new ChangePlanText(plan).render(request, display)));
         answer.flush();
         return refusal.isPresent() ? ExitCodes.BLOCKED : ExitCodes.of(plan.verdict());
     }
@@ -123,7 +124,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         Checked checked = planning.get();
         if (checked.refusal().isPresent()) return checked;
         watcher.scope().add(checked.plan());
-        String text = checked.plan().text(checked.request(), display);
+        String text = new ChangePlanText(checked.plan()).render(checked.request(), display);
         if (!text.equals(shown))
             out.print(
                     shown.isEmpty()

@@ -5,7 +5,7 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Values;
-import io.systole.control.request.Request;
+import io.systole.control.request.UndrainHosts;
 
 /// `systole undrain`: puts hosts back in service, and migrates their VMs back.
 public final class UndrainCommand extends ClusterCommand {
@@ -28,7 +28,7 @@ public final class UndrainCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         var cluster = connect();
-        var request = new Request.UndrainHosts(hosts(cluster, hosts), stay.isGiven());
+        var request = new UndrainHosts(hosts(cluster, hosts), stay.isGiven());
         return new RequestExecution(cluster, change, this).run(request);
     }
 }

@@ -8,8 +8,8 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.TargetRole;
+import io.systole.control.request.DrainHosts;
 import io.systole.control.request.Progress;
-import io.systole.control.request.Request;
 import io.systole.control.request.RestartResource;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.view.ClusterView;
@@ -262,7 +262,7 @@ class TrueStatusTest extends TextbookCommands {
         expect("drain kvm3", 0);
         assertInstanceOf(
                 Progress.MustStayOn.class,
-                new Request.DrainHosts(List.of(KVM3), Optional.empty())
+                new DrainHosts(List.of(KVM3), Optional.empty())
                         .progress(
                                 ClusterView.of(
                                         cluster.document(), cluster.now(), Policy.CONTINUITY)));

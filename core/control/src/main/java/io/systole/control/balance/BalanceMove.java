@@ -2,7 +2,7 @@ package io.systole.control.balance;
 
 import io.systole.cib.document.Element;
 import io.systole.control.load.HostLoad;
-import io.systole.control.request.Request;
+import io.systole.control.request.MigrateResource;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
@@ -53,8 +53,8 @@ public record BalanceMove(
                         to.change(forCpu, arrow));
     }
 
-    public Request.MigrateResource request() {
-        return new Request.MigrateResource(resource, to.host());
+    public MigrateResource request() {
+        return new MigrateResource(resource, to.host());
     }
 
     /// Returns the reason that `why` and `history` show for the move.

@@ -6,7 +6,7 @@ import io.systole.control.report.Autostart;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.VmFinding;
 import io.systole.control.status.NextStep;
-import io.systole.scheduler.migrationhistory.StrayGuest;
+import io.systole.scheduler.hostfact.StrayGuest;
 import java.util.function.Consumer;
 
 /// Reports VM problems that the resource agents miss, for `systole doctor`: stray guests, failed service checks, risks in

@@ -17,7 +17,7 @@ import io.systole.model.NodeName;
 import io.systole.model.PacemakerVersion;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-import io.systole.scheduler.migrationhistory.ServiceHealth;
+import io.systole.scheduler.service.ServiceHealth;
 import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Goal;
 import io.systole.simulator.remedy.Remedy;

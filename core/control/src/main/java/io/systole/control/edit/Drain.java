@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.model.ForeignText;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
-import io.systole.scheduler.migrationhistory.CancelledMigrations;
+import io.systole.scheduler.transfer.CancelledMigrations;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;

@@ -5,9 +5,11 @@ import io.systole.control.edit.Drain;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.DependencyRequest;
+import io.systole.control.request.DrainHosts;
 import io.systole.control.request.Request;
 import io.systole.control.request.ResourceRequest;
 import io.systole.control.request.RestoreConfiguration;
+import io.systole.control.request.UndrainHosts;
 import io.systole.control.request.VmRequest;
 import io.systole.control.text.NameLookup;
 import io.systole.model.InstanceName;
@@ -30,8 +32,8 @@ public final class RequestScope {
 
     public void add(Request request, Element document) {
         switch (request) {
-            case Request.DrainHosts it -> add(it.hosts(), document);
-            case Request.UndrainHosts it -> add(it.hosts(), document);
+            case DrainHosts it -> add(it.hosts(), document);
+            case UndrainHosts it -> add(it.hosts(), document);
             case ResourceRequest it -> resources.addAll(NameLookup.parts(document, it.resource()));
             case DependencyRequest it -> resources.addAll(it.resources());
             case VmRequest it -> resources.addAll(it.resources());

@@ -8,9 +8,9 @@ import io.systole.control.edit.MigrationRule;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
-import io.systole.scheduler.migrationhistory.UrgentWork;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.observe.RunningMigration.Obstacle;
+import io.systole.scheduler.transfer.UrgentWork;
 import java.util.List;
 import java.util.Optional;
 

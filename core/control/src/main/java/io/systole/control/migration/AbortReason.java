@@ -1,7 +1,7 @@
 package io.systole.control.migration;
 
 import io.systole.cib.status.MigrationReport;
-import io.systole.scheduler.migrationhistory.UrgentWork;
+import io.systole.scheduler.transfer.UrgentWork;
 import java.time.Duration;
 import java.util.Locale;
 

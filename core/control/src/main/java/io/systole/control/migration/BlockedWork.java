@@ -10,7 +10,7 @@ import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.migrationhistory.UrgentWork;
+import io.systole.scheduler.transfer.UrgentWork;
 import io.systole.transition.Step;
 import java.util.HashSet;
 import java.util.List;

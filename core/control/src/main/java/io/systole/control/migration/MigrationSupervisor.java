@@ -8,7 +8,7 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
-import io.systole.scheduler.migrationhistory.UrgentWork;
+import io.systole.scheduler.transfer.UrgentWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -8,8 +8,11 @@ import io.systole.control.report.MissedPrecheck;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.ChangePlan.OverriddenPin;
 import io.systole.control.request.ChangePlan.Verdict;
+import io.systole.control.request.ChangePlanText;
 import io.systole.control.request.DrainForecast;
+import io.systole.control.request.DrainHosts;
 import io.systole.control.request.Request;
+import io.systole.control.request.UndrainHosts;
 import io.systole.control.text.Display;
 import io.systole.control.text.ImpactText;
 import io.systole.control.view.Snapshot;
@@ -67,7 +70,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
 
     private static ChangePlan refill(Snapshot draining, NodeName host) {
         return ChangePlan.of(
-                draining.afterDiskJobs().atRest(), new Request.UndrainHosts(List.of(host), false));
+                draining.afterDiskJobs().atRest(), new UndrainHosts(List.of(host), false));
     }
 
     private static Snapshot after(ChangePlan refill, NodeName host) {
@@ -94,7 +97,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
 
     private Optional<String> obstacle(ChangePlan drain, List<NodeName> host) {
         return DrainForecast.obstacles(drain, host)
-                .map(it -> drain.withDefects(it, new Request.DrainHosts(host, Optional.empty())))
+                .map(it -> drain.withDefects(it, new DrainHosts(host, Optional.empty())))
                 .or(() -> isForced ? Optional.empty() : drain.precheckRefusal())
                 .or(() -> DrainForecast.quorum(drain, host).stream().findFirst());
     }
@@ -102,11 +105,16 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     public List<String> lines(Display display) {
         var lines = new ArrayList<String>();
         for (Turn turn : turns) {
-            lines.add(turn.host() + ": " + turn.drain().text(display).stripTrailing());
+            lines.add(
+                    turn.host()
+                            + ": "
+                            + new ChangePlanText(turn.drain()).render(display).stripTrailing());
             if (!turn.refill().outages().isEmpty())
                 lines.add(
                         "%s, when it is back: %s"
-                                .formatted(turn.host(), turn.refill().text(display).strip()));
+                                .formatted(
+                                        turn.host(),
+                                        new ChangePlanText(turn.refill()).render(display).strip()));
         }
         long outages = turns.stream().flatMap(Turn::interrupted).count();
         if (turns.size() > 1 && outages > 1) lines.add("In total: %d outages.".formatted(outages));
@@ -114,8 +122,14 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .flatMap(it -> it.drain().problems().stream())
                 .distinct()
                 .forEach(it -> lines.add(it.sentence()));
-        turns.stream().flatMap(it -> it.drain().postCopyWarnings()).distinct().forEach(lines::add);
-        turns.stream().flatMap(it -> it.drain().awaitedJobs()).distinct().forEach(lines::add);
+        turns.stream()
+                .flatMap(it -> new ChangePlanText(it.drain()).postCopyWarnings())
+                .distinct()
+                .forEach(lines::add);
+        turns.stream()
+                .flatMap(it -> new ChangePlanText(it.drain()).awaitedJobs())
+                .distinct()
+                .forEach(lines::add);
         var missed = turns.stream().flatMap(it -> it.drain().missedPrechecks().stream()).toList();
         MissedPrecheck.warnings(missed).forEach(it -> lines.add(it.sentence()));
         for (Turn turn : turns)
@@ -138,7 +152,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
             PlanReport refill =
                     PlanReport.of(
                             turn.refill().before(),
-                            WhatIf.of(new Request.UndrainHosts(List.of(turn.host()), false)));
+                            WhatIf.of(new UndrainHosts(List.of(turn.host()), false)));
             takes += refill.takes();
             if (!turn.refill().outages().isEmpty()) parts.add(refill);
         }

@@ -13,11 +13,14 @@ import io.systole.control.plan.PlanReport.PlannedOutage;
 import io.systole.control.plan.PlanReport.PlannedStep;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.ChangePlan.Verdict;
+import io.systole.control.request.ChangePlanText;
+import io.systole.control.request.MigrateResource;
 import io.systole.control.request.RelocateResource;
 import io.systole.control.request.Request;
 import io.systole.control.request.RequestedStop;
 import io.systole.control.request.ResourceRequest;
 import io.systole.control.request.RestoreConfiguration;
+import io.systole.control.request.UndrainHosts;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.text.ImpactText;
 import io.systole.control.text.NameLookup;
@@ -95,7 +98,7 @@ final class WhatIfPlanner {
     }
 
     private static boolean isMove(Request request) {
-        return request instanceof Request.MigrateResource || request instanceof RelocateResource;
+        return request instanceof MigrateResource || request instanceof RelocateResource;
     }
 
     PlanReport make() {
@@ -145,7 +148,9 @@ final class WhatIfPlanner {
                 first.overriddenPins().stream().map(ChangePlan.OverriddenPin::resource).toList(),
                 Stream.concat(
                                 objections.stream(),
-                                accepted.stream().flatMap(request -> first.notes(request).stream()))
+                                accepted.stream()
+                                        .flatMap(request ->
+                                                new ChangePlanText(first).notes(request).stream()))
                         .distinct()
                         .toList(),
                 accepted.stream().anyMatch(RestoreConfiguration.class::isInstance)
@@ -207,7 +212,7 @@ final class WhatIfPlanner {
     private boolean isMigrateRequested(String vm) {
         return accepted.stream()
                 .anyMatch(it ->
-                        it instanceof Request.MigrateResource(var resource, _)
+                        it instanceof MigrateResource(var resource, _)
                                 && NameLookup.parts(before.document(), resource).contains(vm));
     }
 
@@ -274,7 +279,7 @@ final class WhatIfPlanner {
     private List<String> cancelled() {
         return accepted.stream()
                 .flatMap(request ->
-                        request instanceof Request.UndrainHosts(var hosts, _)
+                        request instanceof UndrainHosts(var hosts, _)
                                 ? hosts.stream()
                                 : Stream.empty())
                 .filter(host -> Drain.isOn(before.document(), host))

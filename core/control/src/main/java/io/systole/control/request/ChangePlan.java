@@ -1,7 +1,6 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
@@ -11,32 +10,21 @@ import io.systole.control.migration.AbortPolicy;
 import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck;
-import io.systole.control.text.Answers;
-import io.systole.control.text.Display;
 import io.systole.control.text.HostStateText;
-import io.systole.control.text.ImpactText;
 import io.systole.control.text.NameLookup;
-import io.systole.control.text.WhyText;
-import io.systole.control.text.WrappedText;
-import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ForcedMigrations;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.ResourceChange;
-import io.systole.scheduler.explain.WhyNot;
 import io.systole.scheduler.migrationhistory.MigrationState;
-import io.systole.scheduler.migrationhistory.TransferMode;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Live;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
-import io.systole.simulator.remedy.AdvisedAnswer;
-import io.systole.simulator.remedy.AdvisedImpact;
-import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,11 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The effects of a [Request], computed before the cluster is changed. The command line and the API use them to show the plan, to
-/// refuse the request, or to ask for consent.
+/// The effects of a [Request], computed before the cluster is changed. The command line and the API use them to refuse the request,
+/// or to ask for consent. [ChangePlanText] describes them.
 ///
 /// @param before  the cluster without the change
 /// @param changed the CIB with the change
@@ -121,7 +108,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     /// scheduler does not list them as held.
     private static Stream<HeldResource> awaitingRetry(
             Snapshot cluster, Request request, ImpactReport impact) {
-        if (!(request instanceof Request.DrainHosts drain)) return Stream.empty();
+        if (!(request instanceof DrainHosts drain)) return Stream.empty();
         return cluster.observe().primitives().stream()
                 .filter(it ->
                         it.migration() instanceof MigrationState.GivenUp
@@ -139,7 +126,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// Returns the running migrations that the change cancels. Only `systoled` can abort them; the scheduler would finish them.
-    private static Stream<RunningMigration> cancelled(Snapshot before, Element changed) {
+    static Stream<RunningMigration> cancelled(Snapshot before, Element changed) {
         Snapshot after = before.with(changed);
         return AbortPolicy.candidates(before).stream()
                 .filter(it ->
@@ -149,7 +136,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// Whether `systoled` has reported from the source host, and so can abort the migration.
-    private static boolean isSupervised(RunningMigration migration, Snapshot cluster) {
+    static boolean isSupervised(RunningMigration migration, Snapshot cluster) {
         return cluster.reports().prechecks().boot(migration.source()).isPresent();
     }
 
@@ -278,8 +265,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     /// @param isForced the operator overrides the prechecks
     public Optional<String> refusal(Request request, boolean isForced) {
         return request.refusal(this)
-                .map(it ->
-                        request instanceof Request.DrainHosts drain ? withDefects(it, drain) : it)
+                .map(it -> request instanceof DrainHosts drain ? withDefects(it, drain) : it)
                 .or(() ->
                         isForced || !request.needsPrechecks()
                                 ? Optional.empty()
@@ -288,9 +274,9 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .or(() -> isForced ? Optional.empty() : new AwaitedDiskJobs(this).refusal(request));
     }
 
-    public String withDefects(String refusal, Request.DrainHosts drain) {
+    public String withDefects(String refusal, DrainHosts drain) {
         List<MigrationProblem> defects = drain.defects(this);
-        return defects.isEmpty() ? refusal : refusal + "\n" + refusal(defects);
+        return defects.isEmpty() ? refusal : refusal + "\n" + RefusalReasons.ofDefects(defects);
     }
 
     /// Returns the refusal for precheck problems that the plan does not avoid. The scheduler doesn't know a problem if the policy
@@ -298,79 +284,10 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     public Optional<String> precheckRefusal() {
         return Optional.of(problems().stream().filter(MigrationProblem::blocks).toList())
                 .filter(it -> !it.isEmpty())
-                .map(ChangePlan::refusal)
+                .map(RefusalReasons::ofDefects)
                 .or(new GuestLosses(this)::ofData)
                 .or(new GuestLosses(this)::ofSnapshots)
                 .or(new AwaitedDiskJobs(this)::refusalWithoutWaiting);
-    }
-
-    static String refusal(List<MigrationProblem> defects) {
-        return defects.stream()
-                        .map(it -> it.sentence() + " " + it.advice() + "\n")
-                        .collect(Collectors.joining())
-                + "To migrate anyway, add --force.";
-    }
-
-    /// Returns the warnings and remarks that accompany the plan, as sentences.
-    public List<String> notes(Request request) {
-        var notes = new ArrayList<String>();
-        cancelled(before, changed).forEach(it -> notes.add(cancellation(it)));
-        overriddenPins().forEach(it -> notes.add(it.describe()));
-        problems().forEach(it -> notes.add(it.sentence()));
-        warningsBeside(request.defects(this)).forEach(it -> notes.add(it.sentence()));
-        postCopyWarnings().forEach(notes::add);
-        awaitedJobs().forEach(notes::add);
-        new GuestLosses(this).warnings().forEach(notes::add);
-        if (request.needsPrechecks())
-            MissedPrecheck.warnings(missedPrechecks()).forEach(it -> notes.add(it.sentence()));
-        notes.addAll(request.notes(this));
-        return notes;
-    }
-
-    /// Returns the non-blocking problems of the same VMs and hosts as `defects`, so that the operator can repair all at once.
-    private Stream<MigrationProblem> warningsBeside(List<MigrationProblem> defects) {
-        return before.reports().prechecks().problems().stream()
-                .filter(it -> !it.blocks())
-                .filter(it ->
-                        defects.stream()
-                                .anyMatch(defect ->
-                                        defect.resource().equals(it.resource())
-                                                && defect.host().equals(it.host())));
-    }
-
-    /// Returns a note for each migration that has to wait for a backup or a block job.
-    public Stream<String> awaitedJobs() {
-        return new AwaitedDiskJobs(this).notes();
-    }
-
-    public Stream<String> postCopyWarnings() {
-        return impact.live().stream()
-                .filter(it ->
-                        TransferMode.of(before.observe().parameters(it.resource(), it.from()))
-                                == TransferMode.POST_COPY)
-                .map(it ->
-                        "%s migrates with post-copy: if that fails, it may have to be restarted."
-                                .formatted(it.resource()));
-    }
-
-    private String cancellation(RunningMigration migration) {
-        if (before.reports().prechecks().isRestarting(migration.source()))
-            return "%s stays on %s if systoled, which has just ended there, is back in time to abort its migration to %s."
-                    .formatted(migration.resource(), migration.source(), migration.target());
-        return isSupervised(migration, before)
-                ? "%s stays on %s: its migration to %s is cancelled."
-                        .formatted(migration.resource(), migration.source(), migration.target())
-                : "%s will probably arrive on %s: only systoled can abort its migration, and there is no report from it on %s."
-                        .formatted(migration.resource(), migration.target(), migration.source());
-    }
-
-    /// Describes the migrations, the outages and the held resources.
-    public String text(Display display) {
-        return ImpactText.withMoves(AdvisedImpact.of(impact, this::advisor), display);
-    }
-
-    private Advisor advisor() {
-        return Advisor.of(before.afterDiskJobs().schedule()).forWhatIf(schedule);
     }
 
     /// Returns the stopped resources that start, each with its host.
@@ -395,88 +312,5 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         var resources = new HashSet<>(starts(due).keySet());
         due.impact().planned().forEach(it -> resources.add(it.resource()));
         return resources;
-    }
-
-    /// Like [#text(Display)], but also lists the starts and the notes.
-    public String text(Request request, Display display) {
-        // A requested stop gets no fixes: the only fix would be to withdraw the request.
-        var text =
-                new WrappedText(display)
-                        .verbatim(
-                                request.stopped().isPresent()
-                                        ? ImpactText.withMoves(
-                                                AdvisedImpact.withoutFixes(impact), display)
-                                        : text(display));
-        Stream.concat(
-                        starts().entrySet().stream()
-                                .map(it -> it.getKey() + " starts on " + it.getValue()),
-                        notes(request).stream())
-                .forEach(note -> text.paragraph("  ", note));
-        return text.toString();
-    }
-
-    /// Returns why a resource that is to be stopped would keep running.
-    Optional<String> whyNotStopped(String resource) {
-        List<String> parts = NameLookup.parts(before.document(), resource);
-        boolean isStopped =
-                impact.outages().stream()
-                        .anyMatch(outage -> parts.contains(InstanceName.base(outage.resource())));
-        if (isStopped || ActiveOnHost.hosts(before.document(), resource).isEmpty())
-            return Optional.empty();
-        return Optional.of(
-                "The cluster would not stop %s.\n%s"
-                        .formatted(
-                                resource,
-                                WhyText.render(
-                                                new Answers(
-                                                        Advisor.of(schedule).why(resource),
-                                                        List.of(),
-                                                        List.of(),
-                                                        Optional.empty(),
-                                                        OperatorReasonText.of(before)))
-                                        .strip()));
-    }
-
-    /// For a relocation, returns why the resource would not start on this host after its stop, or would not stay there.
-    Optional<String> whyNotStartedOn(String resource, NodeName host) {
-        Snapshot down = RequestedStop.down(after(), resource);
-        return whyNotThere(down, resource, host)
-                .or(() -> whyNotStaying(down.afterTransition(), resource, host));
-    }
-
-    /// Returns why a moved resource would leave its new host as soon as the move's temporary location rule is removed.
-    static Optional<String> whyNotStaying(Snapshot arrived, String resource, NodeName host) {
-        return reasonsAgainst(
-                        arrived.with(MigrationRule.end(arrived.document(), resource)),
-                        resource,
-                        host)
-                .map(answer ->
-                        "It would move back immediately: "
-                                + String.join(
-                                        "; ",
-                                        OperatorReasonText.of(arrived)
-                                                .sentences(answer.answer().obstacles()))
-                                + "."
-                                + answer.fix()
-                                        .map(fix -> "\nTo keep it there: " + fix.brief())
-                                        .orElse(""));
-    }
-
-    private static Optional<String> whyNotThere(Snapshot cluster, String resource, NodeName host) {
-        return reasonsAgainst(cluster, resource, host)
-                .map(answer ->
-                        WhyText.render(
-                                        Answers.whyNot(
-                                                Optional.of(answer),
-                                                OperatorReasonText.of(cluster)))
-                                .strip());
-    }
-
-    /// Returns the reasons if the resource would not run on the host.
-    private static Optional<AdvisedAnswer<WhyNot>> reasonsAgainst(
-            Snapshot cluster, String resource, NodeName host) {
-        return Advisor.of(cluster.schedule())
-                .whyNot(NameLookup.parts(cluster.document(), resource).getFirst(), host)
-                .filter(answer -> !answer.answer().verdict().isThere());
     }
 }

@@ -33,7 +33,8 @@ public record RelocateResource(String resource, NodeName target) implements Reso
 
     @Override
     public Optional<String> refusal(ChangePlan plan) {
-        return plan.whyNotStopped(resource).or(() -> plan.whyNotStartedOn(resource, target));
+        return RefusalReasons.whyNotStopped(plan, resource)
+                .or(() -> RefusalReasons.whyNotStartedOn(plan, resource, target));
     }
 
     @Override

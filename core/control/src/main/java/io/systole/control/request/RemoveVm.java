@@ -109,7 +109,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
                         .flatMap(it -> it.doubt().stream())
                         .findFirst();
         if (doubt.isPresent()) return Optional.of(doubt.get().describe());
-        if (isStopping) return plan.whyNotStopped(vm);
+        if (isStopping) return RefusalReasons.whyNotStopped(plan, vm);
         return plan.schedule().explanation().summary().changes().stream()
                 .filter(it -> it.resource().equals(vm) && it.verb() == ResourceChange.Verb.STOP)
                 .findFirst()

@@ -5,7 +5,7 @@ import io.systole.control.edit.ResourceSettings;
 
 /// A request about a single resource. The operator's reason is stored in that resource.
 public sealed interface ResourceRequest extends Request
-        permits Request.MigrateResource,
+        permits MigrateResource,
                 StopResource,
                 StartResource,
                 RestartResource,

@@ -35,7 +35,7 @@ public record RestartResource(String resource) implements ResourceRequest {
 
     @Override
     public Optional<String> refusal(ChangePlan plan) {
-        return plan.whyNotStopped(resource);
+        return RefusalReasons.whyNotStopped(plan, resource);
     }
 
     @Override

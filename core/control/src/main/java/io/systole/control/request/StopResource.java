@@ -25,7 +25,7 @@ public record StopResource(String resource) implements ResourceRequest {
 
     @Override
     public Optional<String> refusal(ChangePlan plan) {
-        return plan.whyNotStopped(resource);
+        return RefusalReasons.whyNotStopped(plan, resource);
     }
 
     @Override

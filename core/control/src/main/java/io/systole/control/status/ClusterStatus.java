@@ -15,7 +15,7 @@ import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.migrationhistory.StrayGuest;
+import io.systole.scheduler.hostfact.StrayGuest;
 import io.systole.scheduler.observe.Observation;
 import java.time.Instant;
 import java.util.List;
@@ -86,7 +86,9 @@ public record ClusterStatus(
                                         && it.findings.equals(findings))
                         .map(ClusterStatus::protection)
                         .orElseGet(() ->
-                                new ProtectionAssessor(view, observed, hosts, resources)
+                                new ProtectionAssessor(
+                                                AssessedCluster.of(
+                                                        view, observed, hosts, resources))
                                         .verdict(findings));
         return new ClusterStatus(
                 CibVersion.of(document).toString(),

@@ -15,12 +15,12 @@ public final class HostsAtRisk {
     public static List<NodeName> of(ClusterView view) {
         Observation observed = view.snapshot().observe();
         var resources = new PlacedResources(view, observed, Set.of(), Map.of()).all();
-        return new ProtectionAssessor(view, observed, HostStatus.of(view), resources)
-                .losses().stream()
-                        .filter(it ->
-                                !(it instanceof HostLoss.Survived
-                                        || it instanceof HostLoss.Untried))
-                        .map(HostLoss::host)
-                        .toList();
+        return AssessedCluster.of(view, observed, HostStatus.of(view), resources)
+                .losses()
+                .all()
+                .stream()
+                .filter(it -> !(it instanceof HostLoss.Survived || it instanceof HostLoss.Untried))
+                .map(HostLoss::host)
+                .toList();
     }
 }

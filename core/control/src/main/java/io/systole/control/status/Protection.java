@@ -54,6 +54,14 @@ public record Protection(
                 List.of());
     }
 
+    static Protection atRisk(String reason, String lead, NextStep next) {
+        return of(Level.AT_RISK, reason, lead, next);
+    }
+
+    static Protection atRisk(String reason, String remedy) {
+        return of(Level.AT_RISK, reason, remedy);
+    }
+
     /// @param lead the words before the command
     static Protection of(Level level, String reason, String lead, NextStep next) {
         return of(level, reason, next.after(lead)).by(next);

@@ -4,10 +4,10 @@ import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
-import io.systole.scheduler.migrationhistory.ServiceWait;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.service.ServiceWait;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

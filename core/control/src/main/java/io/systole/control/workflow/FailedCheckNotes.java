@@ -8,7 +8,7 @@ import io.systole.control.edit.ResourceSettings;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.scheduler.migrationhistory.ArrivalMonitor;
-import io.systole.scheduler.migrationhistory.ServiceHealth;
+import io.systole.scheduler.service.ServiceHealth;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.systole.control.report.MigrationProblem;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
-import io.systole.scheduler.migrationhistory.UnfitHosts;
+import io.systole.scheduler.hostfact.UnfitHosts;
 import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.HeldResource;
 import java.util.ArrayList;

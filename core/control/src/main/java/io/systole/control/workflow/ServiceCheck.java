@@ -13,7 +13,7 @@ import io.systole.model.NodeName;
 import io.systole.model.ParameterDigest;
 import io.systole.model.Task;
 import io.systole.scheduler.migrationhistory.ArrivalMonitor;
-import io.systole.scheduler.migrationhistory.ServiceHealth;
+import io.systole.scheduler.service.ServiceHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -9,7 +9,10 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.plan.PlanReport.PlannedStep;
 import io.systole.control.request.ChangePlan.Verdict;
+import io.systole.control.request.DrainHosts;
+import io.systole.control.request.MigrateResource;
 import io.systole.control.request.Request;
+import io.systole.control.request.UndrainHosts;
 import io.systole.control.status.HostStatus;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -34,7 +37,7 @@ class PlanReportTest {
     }
 
     private static PlanReport drainWithFailure(Policy policy) {
-        var drain = new Request.DrainHosts(List.of(XEN1), Optional.empty());
+        var drain = new DrainHosts(List.of(XEN1), Optional.empty());
         return plan(
                 Documents.settled(), policy, new WhatIf(List.of(drain), List.of(), List.of("web")));
     }
@@ -42,7 +45,7 @@ class PlanReportTest {
     @Test
     void whatHasNotLeftStaysWhenADrainEnds() {
         Element drained = Drain.begin(Documents.settled(), XEN1, NOW);
-        var plan = plan(drained, new Request.UndrainHosts(List.of(XEN1), false));
+        var plan = plan(drained, new UndrainHosts(List.of(XEN1), false));
         assertEquals(List.of("web"), plan.cancelled());
         assertEquals(List.of(), plan.steps());
         assertEquals(Verdict.LIVE, plan.verdict(), "the host takes part again");
@@ -51,7 +54,7 @@ class PlanReportTest {
     @Test
     void whatIsLeavingWhenADrainEndsArrivesAndComesBack() {
         Element drained = Drain.begin(Documents.migrating(), XEN1, NOW);
-        var plan = plan(drained, new Request.UndrainHosts(List.of(XEN1), false));
+        var plan = plan(drained, new UndrainHosts(List.of(XEN1), false));
         assertEquals(List.of(), plan.cancelled());
         assertEquals(
                 List.of(Optional.of(XEN2), Optional.of(XEN1)),
@@ -93,7 +96,7 @@ class PlanReportTest {
                                                 "xen1",
                                                 "score",
                                                 "100")));
-        var plan = plan(atHome, new Request.MigrateResource("web", XEN2));
+        var plan = plan(atHome, new MigrateResource("web", XEN2));
         assertEquals(Verdict.BLOCKED, plan.verdict());
         assertEquals(List.of(), plan.steps());
         String reason = plan.blockers().getFirst().reason();

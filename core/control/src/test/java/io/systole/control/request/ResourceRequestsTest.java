@@ -73,7 +73,7 @@ class ResourceRequestsTest {
         assertEquals(Verdict.OUTAGE, plan.verdict());
         assertEquals(
                 "0 resources move live, 1 outage\n  web stops on xen1 and stays down\n    why: this is requested\n",
-                plan.text(new StopResource("web"), Display.PORTABLE));
+                new ChangePlanText(plan).render(new StopResource("web"), Display.PORTABLE));
         assertEquals(List.of(), plan.needingConsent(new StopResource("web")));
     }
 

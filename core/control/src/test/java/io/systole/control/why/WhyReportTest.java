@@ -15,7 +15,7 @@ import io.systole.control.report.FenceAction;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.PastFencing;
 import io.systole.control.request.ChangePlan;
-import io.systole.control.request.Request;
+import io.systole.control.request.MigrateResource;
 import io.systole.control.text.WhyText;
 import io.systole.control.view.Snapshot;
 import io.systole.control.why.WhyReport.ComparedHost;
@@ -98,7 +98,7 @@ class WhyReportTest {
         var whyNot = WhyReport.whyNot(cluster(pinned), "web", XEN2).getFirst();
         assertEquals(List.of(reported), whyNot.because());
         assertHas("`systole unpin web", whyNot.advice().getFirst());
-        var migration = new Request.MigrateResource("web", XEN2);
+        var migration = new MigrateResource("web", XEN2);
         String refusal = migration.refusal(ChangePlan.of(cluster(pinned), migration)).orElseThrow();
         assertHas(reported, refusal);
         assertHas("systole unpin web", refusal);

@@ -1,5 +1,8 @@
 package io.systole.scheduler.hold;
 
+import io.systole.scheduler.replanning.PlanRestrictions;
+import io.systole.scheduler.replanning.PlanReview;
+
 /// One step in finding the holds and bans that the next plan needs, given the last plan. [HoldPlanner] lists the steps in order.
 interface HoldPhase {
     /// Returns the restrictions that the earlier phases have found, plus those of this one.

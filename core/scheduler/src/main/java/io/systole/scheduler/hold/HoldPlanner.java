@@ -1,10 +1,17 @@
 package io.systole.scheduler.hold;
 
+import io.systole.scheduler.ban.BannedStarts;
+import io.systole.scheduler.ban.PlacementBans;
+import io.systole.scheduler.ban.UnfitTargets;
+import io.systole.scheduler.ban.UnreadyTargets;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.replanning.PlanRestrictions;
+import io.systole.scheduler.replanning.PlanReview;
+import io.systole.scheduler.replanning.RunningResources;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 
@@ -61,7 +68,7 @@ public final class HoldPlanner {
         return new NodeShutdowns(situation).releaseStuck(analysis.assignment().holds(), analysis);
     }
 
-    PlanReview review(ImpactAnalysis analysis) {
+    public PlanReview review(ImpactAnalysis analysis) {
         return new PlanReview(situation, constraints, running, needs, analysis);
     }
 }

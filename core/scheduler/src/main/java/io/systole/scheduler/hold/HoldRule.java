@@ -1,6 +1,7 @@
 package io.systole.scheduler.hold;
 
 import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.replanning.PlanRestrictions;
 import java.util.Optional;
 
 /// A rule that prevents one kind of interruption in the next plan, usually by holding a resource on its node. [InterruptionRules]

@@ -1,6 +1,9 @@
 package io.systole.scheduler.hold;
 
 import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.replanning.AvailableNodes;
+import io.systole.scheduler.replanning.PlanRestrictions;
+import io.systole.scheduler.replanning.PlanReview;
 import java.util.ArrayList;
 import java.util.List;
 

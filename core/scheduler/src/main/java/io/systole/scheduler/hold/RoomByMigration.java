@@ -10,6 +10,9 @@ import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.replanning.AvailableNodes;
+import io.systole.scheduler.replanning.PlanRestrictions;
+import io.systole.scheduler.replanning.PlanReview;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +23,7 @@ import java.util.Optional;
 ///
 /// At most one other VM is moved, and only one without mandatory colocations except with clones. Afterwards both VMs fit where
 /// they are, so neither moves back.
-record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldRule {
+public record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
         Primitive resource = interruption.resource();
@@ -34,7 +37,7 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
     }
 
     /// Returns the moves that make room for resources that are down only for lack of room. The highest priority comes first.
-    List<FixedPlacement> forStopped() {
+    public List<FixedPlacement> forStopped() {
         var holds = new ArrayList<FixedPlacement>();
         if (review.situation().inventory().options().placement()
                 == ClusterOptions.PlacementStrategy.DEFAULT) return holds;

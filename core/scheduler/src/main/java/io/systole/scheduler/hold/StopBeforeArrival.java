@@ -4,6 +4,8 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.replanning.PlanRestrictions;
+import io.systole.scheduler.replanning.PlanReview;
 import java.util.Optional;
 
 /// Holds a VM that a plan would stop, because of a dependency, while the VM's migration is half done. The VM already runs on the

@@ -7,6 +7,8 @@ import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.replanning.PlanRestrictions;
+import io.systole.scheduler.replanning.PlanReview;
 import io.systole.scheduler.situation.ResourceActivity;
 import java.util.Optional;
 

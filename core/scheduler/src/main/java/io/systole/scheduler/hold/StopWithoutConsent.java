@@ -8,6 +8,8 @@ import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.replanning.PlanRestrictions;
+import io.systole.scheduler.replanning.PlanReview;
 import java.util.Optional;
 
 /// Prevents interruptions that no setting allows. If web would stop because db moves, holds db, the root of the cause. If the

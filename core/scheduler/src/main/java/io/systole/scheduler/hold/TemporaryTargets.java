@@ -5,6 +5,8 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.replanning.AvailableNodes;
+import io.systole.scheduler.replanning.PlanReview;
 import java.util.Optional;
 
 /// Finds a third node on which a VM can wait until its target is free. That frees the VM's current node for other resources.

@@ -11,6 +11,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationConclusion.Gap;
 import io.systole.scheduler.migrationhistory.MigrationConclusion.Place;
+import io.systole.scheduler.transfer.TransferMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

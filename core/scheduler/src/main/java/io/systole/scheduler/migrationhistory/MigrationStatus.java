@@ -1,6 +1,7 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.transfer.AvoidedTarget;
 import java.util.List;
 import java.util.Optional;
 

@@ -11,6 +11,11 @@ import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.plan.Relation;
 import io.systole.scheduler.planning.Planning;
+import io.systole.scheduler.precedence.ColocatedMigrations;
+import io.systole.scheduler.precedence.EvacuationLoops;
+import io.systole.scheduler.precedence.MigrationTargetOrders;
+import io.systole.scheduler.precedence.ProbesBeforeStops;
+import io.systole.scheduler.precedence.RestartsAfterBoot;
 import java.util.List;
 
 /// Settles the draft plan after all stages have added their actions: turns orders into relations, and derives from the relations

@@ -4,7 +4,7 @@ import io.systole.cib.status.DiskJob;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
-import io.systole.scheduler.migrationhistory.UrgentWork;
+import io.systole.scheduler.transfer.UrgentWork;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

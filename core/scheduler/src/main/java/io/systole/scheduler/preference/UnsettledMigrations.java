@@ -3,10 +3,10 @@ package io.systole.scheduler.preference;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.situation.ResourceActivity;
+import io.systole.scheduler.transfer.AvoidedTarget;
 
 /// Applies the state of migrations to the initial scores. A resource with an unsettled migration is confined to the node where
 /// the migration must be settled. A resource is also banned from targets to which a migration has recently failed.

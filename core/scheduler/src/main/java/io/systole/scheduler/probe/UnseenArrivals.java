@@ -8,10 +8,10 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
-import io.systole.scheduler.migrationhistory.TransferMode;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.transfer.TransferMode;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,6 +2,7 @@ package io.systole.scheduler.status;
 
 import io.systole.model.Interval;
 import io.systole.model.Role;
+import io.systole.scheduler.hostfact.UnfitHosts;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Collective;
 import io.systole.scheduler.inventory.Node;
@@ -10,8 +11,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.InconclusiveChange;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import io.systole.scheduler.migrationhistory.MigrationStatus;
-import io.systole.scheduler.migrationhistory.ServiceHealth;
-import io.systole.scheduler.migrationhistory.UnfitHosts;
+import io.systole.scheduler.service.ServiceHealth;
 import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.ResourceActivity.Lock;
 import io.systole.scheduler.situation.ResourceActivity.Pending;

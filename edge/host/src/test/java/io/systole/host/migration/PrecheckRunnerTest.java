@@ -11,6 +11,7 @@ import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.request.ChangePlan;
+import io.systole.control.request.ChangePlanText;
 import io.systole.control.request.Request;
 import io.systole.control.view.Snapshot;
 import io.systole.host.facts.FactReporter;
@@ -159,7 +160,8 @@ class PrecheckRunnerTest {
                         snapshot().with(new DaemonReports(Optional.empty(), List.of(), checks())),
                         DRAIN);
         assertEquals(Optional.empty(), plan.refusal(DRAIN, false));
-        return plan.notes(DRAIN).stream().filter(it -> !DRAIN.notes(plan).contains(it)).toList();
+        return new ChangePlanText(plan)
+                .notes(DRAIN).stream().filter(it -> !DRAIN.notes(plan).contains(it)).toList();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.systole.http.api;
 
-import io.systole.control.request.Request;
+import io.systole.control.request.DrainHosts;
+import io.systole.control.request.UndrainHosts;
 import io.systole.control.status.HostStatus;
 import io.systole.http.api.ApiResponse.Accepted;
 import io.systole.http.api.ApiResponse.Data;
@@ -47,7 +48,7 @@ record DrainRoutes(ClusterFeed feed, RequestSubmitter changes) {
             throw Refusal.of(422, "No host", "'hosts' is empty.", "Name at least one host.");
         changes.submit(
                 call,
-                new Request.DrainHosts(hosts, wanted.reason(), wanted.partly()),
+                new DrainHosts(hosts, wanted.reason(), wanted.partly()),
                 Outages.accepted(wanted.acceptOutages()));
         return new Accepted("/v1/drains/" + hosts.getFirst());
     }
@@ -66,7 +67,7 @@ record DrainRoutes(ClusterFeed feed, RequestSubmitter changes) {
         NodeName host = NameValidator.host(feed.latest().document(), call.pathParameter("host"));
         changes.submit(
                 call,
-                new Request.UndrainHosts(List.of(host), call.isSet("stay")),
+                new UndrainHosts(List.of(host), call.isSet("stay")),
                 Outages.accepted(call.query("acceptOutages").filter("false"::equals).isEmpty()));
         return new Accepted("/v1/drains/" + host);
     }

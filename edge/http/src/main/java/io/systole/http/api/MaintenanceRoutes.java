@@ -7,7 +7,7 @@ import io.systole.control.execution.MaintenanceRequests.Action;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.plan.RunPlan;
 import io.systole.control.report.RunCommandState;
-import io.systole.control.request.Request;
+import io.systole.control.request.UndrainHosts;
 import io.systole.control.text.MaintenanceText;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
@@ -211,7 +211,7 @@ record MaintenanceRoutes(
                                                 RunOptions.of(now.document()).resumeCommand())));
         changes.submit(
                 call,
-                new Request.UndrainHosts(
+                new UndrainHosts(
                         List.of(
                                 host.orElseThrow(() ->
                                         RequestSubmitter.refusal("No host is being worked on."))),

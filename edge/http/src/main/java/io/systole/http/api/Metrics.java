@@ -6,7 +6,7 @@ import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.status.Protection.Level;
 import io.systole.http.feed.ClusterFeed;
-import io.systole.scheduler.migrationhistory.StrayGuest;
+import io.systole.scheduler.hostfact.StrayGuest;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;

@@ -1,0 +1,131 @@
+package io.systole.control.request;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.Drain;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.view.ClusterView;
+import io.systole.control.workflow.ForcedMigrations;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import io.systole.scheduler.outage.HeldResource;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The request of `systole drain`, which empties hosts.
+///
+/// @param isPartly moves what can leave even if the hosts can't be emptied
+public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean isPartly)
+        implements Request {
+
+    public DrainHosts(List<NodeName> hosts, Optional<String> reason) {
+        this(hosts, reason, false);
+    }
+
+    @Override
+    public Optional<String> refusal(ChangePlan plan) {
+        return isPartly
+                ? Optional.empty()
+                : DrainForecast.obstacles(plan, hosts).map(this::withPartlyHint);
+    }
+
+    @Override
+    public List<MigrationProblem> defects(ChangePlan plan) {
+        return ForcedMigrations.ofDrain(plan.after(), plan.impact().stays(), hosts);
+    }
+
+    /// With `--force` a drain may be repeated, so that a stuck drain can still be forced.
+    @Override
+    public Optional<String> objection(Element document, boolean isForced) {
+        return objection(document).filter(_ -> !isForced);
+    }
+
+    private String withPartlyHint(String refusal) {
+        return "%s\nTo move the other VMs anyway: %s --partly".formatted(refusal, command());
+    }
+
+    @Override
+    public String besidePlan(ChangePlan plan, String refusal) {
+        var stays = plan.impact().stays().stream().filter(it -> hosts.contains(it.node())).toList();
+        Optional<String> own = refusal(plan);
+        if (stays.isEmpty() || !plan.impact().doubts().isEmpty() || own.isEmpty()) return refusal;
+        String brief =
+                withPartlyHint(
+                        "%s can NOT be emptied: %s %s there."
+                                .formatted(
+                                        NameList.and(
+                                                stays.stream()
+                                                        .map(HeldResource::node)
+                                                        .distinct()
+                                                        .toList()),
+                                        NameList.and(
+                                                stays.stream()
+                                                        .map(HeldResource::resource)
+                                                        .toList()),
+                                        stays.size() == 1 ? "stays" : "stay"));
+        return refusal.replace(own.get(), brief);
+    }
+
+    @Override
+    public List<String> notes(ChangePlan plan) {
+        return DrainForecast.quorum(plan, hosts);
+    }
+
+    @Override
+    public Element in(Element document, Instant now) {
+        Element changed = document;
+        for (NodeName host : hosts) {
+            changed =
+                    Drain.isOn(document, host)
+                            ? Drain.withoutCancelled(changed, host)
+                            : Drain.begin(changed, host, now);
+            if (reason.isPresent()) changed = Drain.withReason(changed, host, reason.get());
+        }
+        return changed;
+    }
+
+    @Override
+    public Element withReason(Element document, String why) {
+        return withReason(document, hosts, why);
+    }
+
+    @Override
+    public Optional<String> objection(Element document) {
+        return hosts.stream()
+                        .allMatch(host ->
+                                Drain.isOn(document, host)
+                                        && Drain.cancelled(document, host).isEmpty())
+                ? Optional.of(
+                        names(hosts, ", ")
+                                + (hosts.size() == 1 ? " is" : " are")
+                                + " being drained already.")
+                : Optional.empty();
+    }
+
+    @Override
+    public Progress progress(ClusterView view) {
+        return DrainForecast.progress(view, hosts);
+    }
+
+    @Override
+    public String command() {
+        return "systole drain " + names(hosts, " ") + (isPartly ? " --partly" : "");
+    }
+
+    @Override
+    public String continuationMessage() {
+        return "The drain continues. `systole status` shows the progress, `systole undrain %s` ends it."
+                .formatted(names(hosts, " "));
+    }
+
+    static Element withReason(Element document, List<NodeName> hosts, String reason) {
+        Element changed = document;
+        for (NodeName host : hosts) changed = Drain.withReason(changed, host, reason);
+        return changed;
+    }
+
+    static String names(List<NodeName> hosts, String separator) {
+        return hosts.stream().map(NodeName::value).collect(Collectors.joining(separator));
+    }
+}

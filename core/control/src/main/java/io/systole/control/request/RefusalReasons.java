@@ -1,0 +1,96 @@
+package io.systole.control.request;
+
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.MigrationRule;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.text.Answers;
+import io.systole.control.text.NameLookup;
+import io.systole.control.text.WhyText;
+import io.systole.control.view.OperatorReasonText;
+import io.systole.control.view.Snapshot;
+import io.systole.model.InstanceName;
+import io.systole.model.NodeName;
+import io.systole.scheduler.explain.WhyNot;
+import io.systole.simulator.remedy.AdvisedAnswer;
+import io.systole.simulator.remedy.Advisor;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The reasons for refusing a request that several kinds of [Request] share, as text for the operator.
+final class RefusalReasons {
+    private RefusalReasons() {}
+
+    /// Returns the refusal for problems that the prechecks have found.
+    static String ofDefects(List<MigrationProblem> defects) {
+        return defects.stream()
+                        .map(it -> it.sentence() + " " + it.advice() + "\n")
+                        .collect(Collectors.joining())
+                + "To migrate anyway, add --force.";
+    }
+
+    /// Returns why a resource that is to be stopped would keep running.
+    static Optional<String> whyNotStopped(ChangePlan plan, String resource) {
+        List<String> parts = NameLookup.parts(plan.before().document(), resource);
+        boolean isStopped =
+                plan.impact().outages().stream()
+                        .anyMatch(outage -> parts.contains(InstanceName.base(outage.resource())));
+        if (isStopped || ActiveOnHost.hosts(plan.before().document(), resource).isEmpty())
+            return Optional.empty();
+        return Optional.of(
+                "The cluster would not stop %s.\n%s"
+                        .formatted(
+                                resource,
+                                WhyText.render(
+                                                new Answers(
+                                                        Advisor.of(plan.schedule()).why(resource),
+                                                        List.of(),
+                                                        List.of(),
+                                                        Optional.empty(),
+                                                        OperatorReasonText.of(plan.before())))
+                                        .strip()));
+    }
+
+    /// For a relocation, returns why the resource would not start on this host after its stop, or would not stay there.
+    static Optional<String> whyNotStartedOn(ChangePlan plan, String resource, NodeName host) {
+        Snapshot down = RequestedStop.down(plan.after(), resource);
+        return whyNotThere(down, resource, host)
+                .or(() -> whyNotStaying(down.afterTransition(), resource, host));
+    }
+
+    /// Returns why a moved resource would leave its new host as soon as the move's temporary location rule is removed.
+    static Optional<String> whyNotStaying(Snapshot arrived, String resource, NodeName host) {
+        return reasonsAgainst(
+                        arrived.with(MigrationRule.end(arrived.document(), resource)),
+                        resource,
+                        host)
+                .map(answer ->
+                        "It would move back immediately: "
+                                + String.join(
+                                        "; ",
+                                        OperatorReasonText.of(arrived)
+                                                .sentences(answer.answer().obstacles()))
+                                + "."
+                                + answer.fix()
+                                        .map(fix -> "\nTo keep it there: " + fix.brief())
+                                        .orElse(""));
+    }
+
+    private static Optional<String> whyNotThere(Snapshot cluster, String resource, NodeName host) {
+        return reasonsAgainst(cluster, resource, host)
+                .map(answer ->
+                        WhyText.render(
+                                        Answers.whyNot(
+                                                Optional.of(answer),
+                                                OperatorReasonText.of(cluster)))
+                                .strip());
+    }
+
+    /// Returns the reasons if the resource would not run on the host.
+    private static Optional<AdvisedAnswer<WhyNot>> reasonsAgainst(
+            Snapshot cluster, String resource, NodeName host) {
+        return Advisor.of(cluster.schedule())
+                .whyNot(NameLookup.parts(cluster.document(), resource).getFirst(), host)
+                .filter(answer -> !answer.answer().verdict().isThere());
+    }
+}

@@ -1,0 +1,78 @@
+package io.systole.scheduler.ban;
+
+import io.systole.model.Task;
+import io.systole.scheduler.hostfact.StartBans;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.replanning.PlanRestrictions;
+import io.systole.scheduler.replanning.PlanReview;
+import io.systole.scheduler.situation.Situation;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Keeps a VM from starting on the nodes that its [StartBans] name, because it would not get its current
+/// definition, disks or state there. A running VM may still stay on such a node or migrate to it. So a running VM is banned only
+/// after a plan has tried to start it on one.
+public record BannedStarts(Situation situation) {
+    /// Returns the bans for the VMs that run nowhere. These bans apply from the first planning round.
+    public List<Holds.Ban> standing() {
+        return vmsWithStartBans()
+                .filter(vm ->
+                        situation.of(vm).active().stream()
+                                .allMatch(it ->
+                                        situation.of(it).unclean() && !situation.of(it).online()))
+                .flatMap(vm -> bans(vm, _ -> true))
+                .toList();
+    }
+
+    public static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
+        var starts = new BannedStarts(review.situation());
+        return found.withBans(
+                starts.vmsWithStartBans().flatMap(vm -> starts.bans(vm, review)).toList());
+    }
+
+    private Stream<Primitive> vmsWithStartBans() {
+        return situation.inventory().all().stream()
+                .filter(it ->
+                        it instanceof Primitive && !situation.of(it).unfit().startBans().isEmpty())
+                .map(Primitive.class::cast);
+    }
+
+    private Stream<Holds.Ban> bans(Primitive vm, PlanReview review) {
+        List<Node> homes = situation.of(vm).active();
+        var actions = review.analysis().chosen(vm);
+        // If an active VM has a start but no stop, that start is already under way.
+        boolean boots =
+                actions.stream().anyMatch(it -> it.is(Task.START))
+                        && (homes.isEmpty() || actions.stream().anyMatch(it -> it.is(Task.STOP)))
+                        && !(review.analysis().plan().moves().get(vm.index())
+                                instanceof MoveKind.Live);
+        return review
+                .assignment()
+                .node(vm)
+                .filter(target -> boots && situation.of(vm).unfit().startBans().include(target))
+                .stream()
+                .flatMap(target -> bans(vm, it -> it == target || !homes.contains(it)));
+    }
+
+    private Stream<Holds.Ban> bans(Primitive vm, Predicate<Node> which) {
+        StartBans bans = situation.of(vm).unfit().startBans();
+        if (!bans.disks().isEmpty())
+            return situation.inventory().nodes().stream()
+                    .filter(which)
+                    .map(node ->
+                            new Holds.Ban(
+                                    vm, node, new BanReason.DiskOutdated(bans.disks().getFirst())));
+        return bans.hosts().entrySet().stream()
+                .filter(it -> which.test(it.getKey()))
+                .map(it ->
+                        new Holds.Ban(
+                                vm,
+                                it.getKey(),
+                                new BanReason.Unfit(it.getValue().describe("there"))));
+    }
+}

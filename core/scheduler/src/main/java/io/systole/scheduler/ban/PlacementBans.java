@@ -1,0 +1,76 @@
+package io.systole.scheduler.ban;
+
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.FixedPlacement;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.replanning.PlanRestrictions;
+import io.systole.scheduler.replanning.PlanReview;
+import io.systole.scheduler.replanning.RunningResources;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Adds the bans that follow from holds and colocations. If web is held on node1, a resource that must not run with web is banned
+/// from node1. A stopped resource that web must run with is banned from all other nodes.
+public record PlacementBans(Situation situation, Assignment assignment, RunningResources running) {
+    public static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
+        var bans = new PlacementBans(review.situation(), review.assignment(), review.running());
+        return found.withBans(bans.of(found.addedTo(review.holds())));
+    }
+
+    private List<Holds.Ban> of(Holds holds) {
+        var bans = new ArrayList<Holds.Ban>();
+        for (FixedPlacement hold : holds.all())
+            for (Colocation colocation : running.colocations(hold.resource())) {
+                if (colocation.score().isMinusInfinity()) keepOff(colocation, hold, bans);
+                if (isStartedElsewhere(colocation, hold))
+                    bans.addAll(allBut(hold.node(), (Primitive) colocation.primary(), hold));
+            }
+        return bans;
+    }
+
+    /// Bans resources from the held resource's node, if the plan moves them there although they must not run with the held
+    /// resource.
+    private void keepOff(Colocation colocation, FixedPlacement hold, List<Holds.Ban> bans) {
+        for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
+            if (end.includes(hold.resource())) continue;
+            end.forEachPrimitive(other -> {
+                boolean comes =
+                        assignment.node(other).filter(hold.node()::equals).isPresent()
+                                && !situation.of(other).active().contains(hold.node());
+                if (comes)
+                    bans.add(
+                            new Holds.Ban(
+                                    other, hold.node(), new BanReason.Excluded(hold.resource())));
+            });
+        }
+    }
+
+    /// Whether the colocation's primary is down, and the plan starts it on another node although it could start on the node of
+    /// the held dependent.
+    private boolean isStartedElsewhere(Colocation colocation, FixedPlacement hold) {
+        return colocation.score().isInfinity()
+                && hold instanceof Hold
+                && colocation.dependent() == hold.resource()
+                && colocation.primary() instanceof Primitive primary
+                && !situation.of(primary).isActive()
+                && assignment.node(primary).filter(node -> node != hold.node()).isPresent()
+                && assignment.of(hold.node()).isUsable()
+                && !assignment.scores(primary).of(hold.node()).isNegative();
+    }
+
+    private List<Holds.Ban> allBut(Node only, Primitive resource, FixedPlacement hold) {
+        return situation.inventory().nodes().stream()
+                .filter(node -> node != only)
+                .map(node ->
+                        new Holds.Ban(
+                                resource, node, new BanReason.NeededElsewhere(hold.resource())))
+                .toList();
+    }
+}

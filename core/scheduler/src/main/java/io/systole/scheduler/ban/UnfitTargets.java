@@ -1,0 +1,72 @@
+package io.systole.scheduler.ban;
+
+import io.systole.scheduler.hostfact.UnfitHosts;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.replanning.PlanRestrictions;
+import io.systole.scheduler.replanning.PlanReview;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Keeps a VM from migrating to [UnfitHosts], which have reported that they can't run the VM. Placement avoids these hosts only
+/// while there is another one. If a plan migrates the VM to an unfit host all the same, the VM is banned from all unfit hosts. If
+/// the next round's plan then interrupts the VM, the VM is held, whatever `on-drain` or a shutdown allow.
+public record UnfitTargets(PlanReview review) {
+
+    public static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
+        var targets = new UnfitTargets(review);
+        var bans = new ArrayList<Holds.Ban>();
+        for (var resource : review.situation().inventory().all())
+            if (resource instanceof Primitive vm) bans.addAll(targets.bans(vm));
+        var holds =
+                review.analysis().interruptions().stream().flatMap(it -> targets.hold(it).stream());
+        return found.withBans(bans).withFixedPlacements(holds.toList());
+    }
+
+    private List<Holds.Ban> bans(Primitive vm) {
+        var activity = review.situation().of(vm);
+        UnfitHosts unfit = activity.unfit();
+        boolean applies =
+                unfit.areExcluded()
+                        && activity.requiredNode().isEmpty()
+                        && review.analysis().plan().moves().get(vm.index())
+                                instanceof MoveKind.Live move
+                        && unfit.include(move.to());
+        if (!applies) return List.of();
+        return unfit.defects().keySet().stream()
+                .map(node ->
+                        new Holds.Ban(vm, node, new BanReason.Unfit(unfit.describe(node, "there"))))
+                .toList();
+    }
+
+    private Optional<Hold> hold(Interruption interruption) {
+        Primitive vm = interruption.resource();
+        var cause = interruption.cause().kind();
+        if (!review.situation().of(vm).unfit().areExcluded()
+                || cause.isForced()
+                || cause.isRequested()
+                || !review.running().canBeHeld(vm)) return Optional.empty();
+        var strength =
+                review.holds().holdOf(vm).isPresent() ? Strength.KEEP_RUNNING : Strength.KEEP_NODE;
+        List<Node> banned =
+                review.holds().bans().stream()
+                        .filter(it -> it.resource() == vm && it.reason() instanceof BanReason.Unfit)
+                        .map(Holds.Ban::node)
+                        .toList();
+        return banned.stream()
+                .filter(it -> review.assignment().of(it).isUsable())
+                .findFirst()
+                .map(it ->
+                        new HoldReason.NoFitHost(
+                                review.situation().of(vm).unfit().describe(it, "on " + it)))
+                .map(reason -> review.running().hold(vm, strength, reason));
+    }
+}

@@ -1,0 +1,38 @@
+package io.systole.scheduler.ban;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.need.Need;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.replanning.PlanReview;
+import java.util.Optional;
+
+/// Rejects a target node on which a dependency awaits its recovery. The resource is ordered after a clone, and the clone's
+/// instance on that node has failed but can't be stopped yet. A later transition would stop the resource for the recovery.
+record UnrecoveredInstance(PlanReview review) implements TargetRule {
+    @Override
+    public Optional<BanReason> rejectionOf(Primitive resource, Node target) {
+        return review.needs().of(resource).stream()
+                .filter(it -> it.kind() == Need.Kind.ORDERING && it.resource() instanceof Clone)
+                .filter(it -> !it.whenPromoted())
+                .flatMap(it -> it.resource().primitives().stream())
+                .filter(it -> awaitsRecovery(it, target))
+                .findFirst()
+                .map(BanReason.InstanceNotReady::new);
+    }
+
+    private boolean awaitsRecovery(Primitive instance, Node node) {
+        var activity = review.situation().of(instance);
+        if (!activity.failed() || !activity.active().contains(node)) return false;
+        var plan = review.analysis().plan();
+        return activity.managed()
+                && !activity.blocked()
+                && plan.of(instance).stream()
+                        .filter(it -> it.is(Task.STOP) && it.isOn(node) && it.isRequired())
+                        .anyMatch(it ->
+                                !plan.isRunnable(it)
+                                        || review.analysis().stuckActions().contains(it));
+    }
+}

@@ -1,0 +1,207 @@
+package io.systole.scheduler.candidate;
+
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.constraint.ConstraintIndex;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.outage.PlanCost;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.ScoreContribution.Cause;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Turns the placement that the policy `pacemaker` would choose into fixed placements. `continuity` makes alternative plans with
+/// them, so that it can avoid the losses that Pacemaker would avoid.
+///
+/// Only the choice of nodes is taken over. Facts, actions and orders always come from `continuity`, for two reasons: Pacemaker's
+/// graph restarts a VM after a failed migration, and lacks the notes for the next plan that `continuity` stores in step numbers.
+public final class PacemakerPlacement {
+    private final Situation situation;
+    private final ConstraintIndex constraints;
+    private final Assignment own;
+
+    /// Pacemaker's node, if any, for each resource that is free to be placed.
+    private final Map<Primitive, Optional<Node>> nodes = new LinkedHashMap<>();
+
+    /// @param pacemakers the assignment under `pacemaker`. It has its own resource and node objects, because each policy reads
+    ///     the CIB anew
+    /// @param first      the first plan of `continuity`, which was made with only the [StandingHolds]
+    public PacemakerPlacement(Assignment pacemakers, ImpactAnalysis first) {
+        this.situation = first.situation();
+        this.constraints = first.constraints();
+        this.own = first.assignment();
+        var byName = new HashMap<String, List<Node>>();
+        for (Resource top : pacemakers.topLevel())
+            top.forEachPrimitive(it ->
+                    pacemakers
+                            .node(it)
+                            .map(Node::name)
+                            .map(NodeName::value)
+                            .flatMap(situation.inventory()::node)
+                            .ifPresent(
+                                    byName.computeIfAbsent(it.plainName(), _ -> new ArrayList<>(1))
+                                            ::add));
+        for (Resource top : own.topLevel())
+            if (top instanceof Clone clone && !clone.isUnique()) readInstances(clone, byName);
+            else top.forEachPrimitive(it -> read(it, nodesOf(it, byName).stream().findFirst()));
+    }
+
+    private static List<Node> nodesOf(Primitive resource, Map<String, List<Node>> byName) {
+        return byName.getOrDefault(resource.plainName(), List.of());
+    }
+
+    /// Distributes Pacemaker's nodes for an anonymous clone among its instances, which the two policies may number differently.
+    /// An instance that already runs on one of these nodes keeps its node.
+    private void readInstances(Clone clone, Map<String, List<Node>> byName) {
+        var left = new LinkedHashSet<Node>();
+        clone.forEachPrimitive(it -> left.addAll(nodesOf(it, byName)));
+        var kept = new HashMap<Resource, Node>();
+        for (Resource instance : clone.children())
+            situation
+                    .currentNode(instance)
+                    .filter(left::remove)
+                    .ifPresent(node -> kept.put(instance, node));
+        for (Resource instance : clone.children()) {
+            Optional<Node> node =
+                    kept.containsKey(instance) || left.isEmpty()
+                            ? Optional.ofNullable(kept.get(instance))
+                            : Optional.of(left.removeFirst());
+            instance.forEachPrimitive(it -> read(it, node.filter(nodesOf(it, byName)::contains)));
+        }
+    }
+
+    private void read(Primitive resource, Optional<Node> node) {
+        var activity = situation.of(resource);
+        boolean isFree =
+                !resource.isBundled()
+                        && own.isManaged(resource)
+                        && activity.requestedRole() != Role.STOPPED
+                        && activity.requiredNode().isEmpty();
+        if (isFree && node.stream().allMatch(it -> isOpen(resource, it))) nodes.put(resource, node);
+    }
+
+    /// Whether `continuity` allows the node; unlike `pacemaker`, it considers unfit hosts and `on-drain`. For a VM that is down,
+    /// a ban after a failed migration is ignored.
+    private boolean isOpen(Primitive resource, Node node) {
+        var scores = own.initialScores(resource);
+        return own.of(node).isUsable()
+                && scores.has(node)
+                && !situation.of(resource).unfit().exclude(node)
+                && (!scores.of(node).isNegative()
+                        || (!isUp(resource)
+                                && scores.contributions(node).stream()
+                                        .allMatch(it ->
+                                                !it.amount().isNegative()
+                                                        || it.cause() == Cause.MIGRATION)));
+    }
+
+    /// The losses of a plan that Pacemaker's placement avoids, the greatest first.
+    public List<Primitive> spared(ImpactAnalysis plan, PlanCost cost) {
+        return cost.avoidableLosses().stream()
+                .filter(it -> isDown(it, plan) ? target(it).isPresent() : keepsRunning(it))
+                .toList();
+    }
+
+    /// Returns up to three sets of fixed placements, each larger than the last; empty if Pacemaker's placement avoids no loss:
+    ///
+    /// - the resources whose loss Pacemaker avoids, with their primaries
+    /// - all resources that Pacemaker keeps running
+    /// - Pacemaker's whole placement
+    public List<Holds> candidates(ImpactAnalysis best, PlanCost cost) {
+        List<Primitive> spared = spared(best, cost);
+        if (spared.isEmpty()) return List.of();
+        var purpose = new DirectedMove.Spares(spared.getFirst(), isDown(spared.getFirst(), best));
+        Holds few = withDirectedMoves(own.holds(), withPrimaries(spared).stream(), purpose);
+        Holds running =
+                withDirectedMoves(few, nodes.keySet().stream().filter(this::keepsRunning), purpose);
+        Holds all =
+                withDirectedMoves(running, nodes.keySet().stream(), purpose)
+                        .with(List.of(), displaced(purpose));
+        // A drain is no emergency: resources held on a node on standby may stay there.
+        var waiting =
+                best.assignment().holds().inPlace().stream()
+                        .filter(it -> situation.of(it.node()).standby())
+                        .toList();
+        return Stream.of(few.with(waiting, List.of()), running, all).distinct().toList();
+    }
+
+    private static boolean isDown(Primitive resource, ImpactAnalysis best) {
+        return best.assignment().node(resource).isEmpty();
+    }
+
+    private boolean isUp(Primitive resource) {
+        var activity = situation.of(resource);
+        return !activity.failed()
+                && activity.active().stream().anyMatch(it -> situation.of(it).online());
+    }
+
+    private Optional<Node> target(Primitive resource) {
+        return nodes.getOrDefault(resource, Optional.empty());
+    }
+
+    private boolean keepsRunning(Primitive resource) {
+        var activity = situation.of(resource);
+        return isUp(resource)
+                && target(resource)
+                        .filter(it -> activity.migratable() || activity.active().contains(it))
+                        .isPresent();
+    }
+
+    /// Returns the resources together with the primaries of their mandatory colocations, negative ones included. If a resource
+    /// must run with a clone, only the instance on the same node is added.
+    private Set<Primitive> withPrimaries(List<Primitive> resources) {
+        var found = new LinkedHashSet<Primitive>();
+        var open = new ArrayDeque<>(resources);
+        while (!open.isEmpty()) {
+            Primitive next = open.poll();
+            if (!found.add(next)) continue;
+            for (Colocation colocation : constraints.primaries(next))
+                if (colocation.score().isMandatory())
+                    colocation.primary().primitives().stream()
+                            .filter(it ->
+                                    colocation.score().isNegative()
+                                            || target(it).equals(target(next)))
+                            .forEach(open::add);
+        }
+        return found;
+    }
+
+    private Holds withDirectedMoves(
+            Holds holds, Stream<Primitive> resources, DirectedMove.Purpose purpose) {
+        var moves =
+                resources.flatMap(
+                        it -> target(it).map(node -> new DirectedMove(it, node, purpose)).stream());
+        return holds.with(moves.toList(), List.of());
+    }
+
+    /// Returns bans for the resources to which Pacemaker gives no node. A running resource is banned only from its current node,
+    /// so that it may still find another. A resource that is down is banned from all nodes.
+    private List<Holds.Ban> displaced(DirectedMove.Spares purpose) {
+        var bans = new ArrayList<Holds.Ban>();
+        for (Primitive resource : nodes.keySet())
+            if (target(resource).isEmpty())
+                for (Node node :
+                        isUp(resource)
+                                ? situation.of(resource).active()
+                                : situation.inventory().nodes())
+                    bans.add(new Holds.Ban(resource, node, new BanReason.Displaced(purpose)));
+        return bans;
+    }
+}

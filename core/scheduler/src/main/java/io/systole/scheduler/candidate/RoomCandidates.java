@@ -1,0 +1,79 @@
+package io.systole.scheduler.candidate;
+
+import io.systole.model.Task;
+import io.systole.scheduler.hold.HoldPlanner;
+import io.systole.scheduler.hold.RoomByMigration;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.FixedPlacement;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.replanning.AvailableNodes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Proposes fixed placements and bans for alternative plans, when a plan leaves a resource without enough capacity.
+/// `ReplanningLoop` plans with each proposal, and keeps the new plan if it costs less.
+public final class RoomCandidates {
+    private final HoldPlanner planner;
+
+    public RoomCandidates(HoldPlanner planner) {
+        this.planner = planner;
+    }
+
+    /// Returns the present holds, plus the moves that make room for VMs that are down.
+    public Holds withRoomForStopped(ImpactAnalysis analysis) {
+        var review = planner.review(analysis);
+        var nodes = new AvailableNodes(review);
+        return review.holds().with(new RoomByMigration(review, nodes).forStopped(), List.of());
+    }
+
+    /// Returns the present holds. If a service would be stopped because other resources take its room, adds fixed placements that
+    /// keep the service on its node, and likewise every resource that the plan does not move.
+    public Holds withRoomKept(ImpactAnalysis analysis) {
+        var assignment = analysis.assignment();
+        var review = planner.review(analysis);
+        var situation = analysis.situation();
+        var nodes = new AvailableNodes(review);
+        List<Primitive> crowdedOut =
+                analysis.interruptions().stream()
+                        .filter(it ->
+                                it.hasNoPlace() && nodes.lacksOnlyRoom(it.resource(), it.from()))
+                        .map(Interruption::resource)
+                        .toList();
+        if (crowdedOut.isEmpty()) return assignment.holds();
+        var purpose = new DirectedMove.Spares(crowdedOut.getFirst(), true);
+        var placements = new ArrayList<FixedPlacement>();
+        for (Node node : situation.inventory().nodes())
+            for (Primitive it : situation.runningOn(node))
+                if (review.running().canBeHeld(it)
+                        && !review.running().settlesMigration(it)
+                        && (crowdedOut.contains(it)
+                                || assignment.node(it).equals(Optional.of(node))))
+                    placements.add(new DirectedMove(it, node, purpose));
+        return assignment.holds().with(placements, List.of());
+    }
+
+    /// Returns the present holds, plus bans for the resources that were given room although they can't start.
+    public Holds withUnusedRoomFreed(ImpactAnalysis analysis) {
+        var situation = analysis.situation();
+        var bans = new ArrayList<Holds.Ban>();
+        for (Resource resource : situation.inventory().all())
+            if (resource instanceof Primitive it && hasUnusedRoom(it, analysis))
+                for (Node node : situation.inventory().nodes())
+                    bans.add(new Holds.Ban(it, node, new BanReason.CannotStart()));
+        return analysis.assignment().holds().with(List.of(), bans);
+    }
+
+    private static boolean hasUnusedRoom(Primitive resource, ImpactAnalysis analysis) {
+        return !resource.utilization().isEmpty()
+                && !analysis.situation().of(resource).isActive()
+                && analysis.assignment().node(resource).isPresent()
+                && analysis.chosen(resource).stream().noneMatch(it -> it.is(Task.START));
+    }
+}

@@ -1,0 +1,148 @@
+package io.systole.scheduler.dependency;
+
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.constraint.Ordering.Event;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.ServingInstances;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.OrderFlags;
+import io.systole.scheduler.situation.Situation;
+import java.util.Collections;
+import java.util.List;
+
+/// Makes the start or incoming migration of a dependant wait only for the instances that it will use, instead of its whole
+/// dependency. This is one of the rules of [DependencyOrders]. Example: `web` depends on the clone `disk`, and migrates to xen2.
+/// In the code, `disk` is the `supplier`, each of its instances a `server`, and `web` the `user`.
+///
+/// ```
+/// disk start on xen2 ─┬─> web arrives            disk start on xen2 ─> web arrives
+/// disk start on xen3 ─┘                    =>    disk start on xen3
+/// ```
+record ArrivalOrders(
+        EventOrders orders, Situation situation, Assignment assignment, ServingInstances serving) {
+    void add(Ordering.Pair pair, Event supplier, Event dependant) {
+        OrderFlags flags =
+                EventOrders.withYield(ConstraintOrders.flags(pair.force(), supplier.task()), pair);
+        if (!(dependant.resource() instanceof Primitive user) || !situation.of(user).isActive()) {
+            orders.add(supplier, dependant, flags);
+            awaitIncompleteInstance(supplier, dependant);
+            // A group that is being stopped can count as started.
+            if (supplier.resource() instanceof Group group && flags.has(OrderFlag.GATE))
+                for (Primitive member : group.members())
+                    if (assignment.node(member).isEmpty())
+                        orders.add(new Event(member, supplier.task()), dependant, flags);
+            return;
+        }
+        switch (serving.servedBy(supplier, user)) {
+            case NOTHING -> {}
+            case OTHER_NODES -> awaitLeavingInstances(supplier, user);
+            case ALL -> orders.add(supplier, dependant, flags);
+            case SAME_NODE -> {
+                Node to = assignment.node(user).orElseThrow();
+                for (Primitive server :
+                        serving.afterTransition(supplier.resource(), supplier.task(), to)) {
+                    boolean dispensable = isDispensable(supplier, server, user, to);
+                    orders.add(
+                            new Event(server, supplier.task()),
+                            dependant,
+                            dispensable ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS) : flags);
+                    // The dependant may keep running without its dependency, but may not start
+                    // without it.
+                    if (dispensable
+                            && flags.has(OrderFlag.GATE)
+                            && !(supplier.resource() instanceof Clone)
+                            && !migrates(user, to))
+                        orders.add(
+                                new Event(server, supplier.task()), dependant, OrderFlag.ONE_WAY);
+                    if (arrivesFromElsewhere(supplier, server, user))
+                        orders.add(
+                                new Event(server, Task.MIGRATE_FROM),
+                                new Event(user, Task.MIGRATE_TO),
+                                OrderFlag.PLAIN);
+                }
+            }
+        }
+    }
+
+    private boolean migrates(Primitive user, Node to) {
+        var activity = situation.of(user);
+        return activity.migratable() && !activity.active().equals(List.of(to));
+    }
+
+    /// Makes the dependant wait for the members of a cloned group on its node, if only some members can start. The clone's own
+    /// start does not wait for such an instance.
+    private void awaitIncompleteInstance(Event supplier, Event dependant) {
+        if (!(supplier.resource() instanceof Clone clone)) return;
+        var node = assignment.location(dependant.resource());
+        for (Resource instance : clone.children()) {
+            if (node.isEmpty()
+                    || !(instance instanceof Group group)
+                    || group.members().stream().allMatch(it -> assignment.node(it).isPresent()))
+                continue;
+            for (Primitive member : group.members())
+                if (assignment.node(member).equals(node))
+                    orders.add(
+                            new Event(member, supplier.task()),
+                            dependant,
+                            OrderFlag.PLAIN,
+                            OrderFlag.YIELDS);
+        }
+    }
+
+    /// Delays the dependant's arrival until the instances that leave its target have gone. Otherwise the dependant would begin to
+    /// use these instances.
+    private void awaitLeavingInstances(Event supplier, Primitive user) {
+        Node to = assignment.node(user).orElseThrow();
+        if (situation.of(user).active().contains(to)) return;
+        for (Primitive server : serving.now(supplier.resource(), supplier.task(), List.of(to)))
+            for (Task arrival : List.of(Task.MIGRATE_TO, Task.START))
+                orders.add(
+                        new Event(server, supplier.task().inverse().orElseThrow()),
+                        new Event(user, arrival),
+                        OrderFlag.PLAIN,
+                        OrderFlag.YIELDS);
+    }
+
+    /// Whether the dependant may keep running regardless of this instance. A VM that already runs without its dependency keeps
+    /// running while the dependency stays down; [RestartsAfterBoot] restarts the VM when the dependency comes up. And while other
+    /// instances stay up, no dependant is restarted because an instance starts, or is blocked, on its node.
+    private boolean isDispensable(Event supplier, Primitive server, Primitive user, Node to) {
+        if (!canKeepRunning(user)) return false;
+        boolean ofClone = supplier.resource() instanceof Clone;
+        if (ofClone && !situation.of(user).active().contains(to)) return false;
+        if (user.isMigratable() && !serving.isUp(server, supplier.task())) return true;
+        // An unmanaged resource keeps running, even if its own dependencies stop.
+        if (!situation.of(server).managed()
+                && serving.isUp(server, supplier.task())
+                && canKeepRunning(server)) return true;
+        return ofClone
+                && (!situation.of(server).active().contains(to) || situation.of(server).blocked())
+                && serving.staysUp(supplier.resource(), supplier.task());
+    }
+
+    private boolean canKeepRunning(Primitive user) {
+        var activity = situation.of(user);
+        return !activity.failed()
+                && activity.active().stream()
+                        .map(assignment::of)
+                        .anyMatch(it -> it.isClean() || it.isBeingEvacuated());
+    }
+
+    /// Whether a clone instance moves to the dependant's target from a node other than the dependant's.
+    private boolean arrivesFromElsewhere(Event supplier, Primitive server, Primitive user) {
+        return supplier.resource() instanceof Clone
+                && isUpElsewhere(server, user)
+                && !situation.of(user).active().contains(assignment.node(server).orElseThrow());
+    }
+
+    private boolean isUpElsewhere(Primitive server, Primitive user) {
+        return situation.of(server).isActive()
+                && Collections.disjoint(situation.of(server).active(), situation.of(user).active());
+    }
+}

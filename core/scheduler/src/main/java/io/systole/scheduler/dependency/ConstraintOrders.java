@@ -1,0 +1,81 @@
+package io.systole.scheduler.dependency;
+
+import io.systole.model.Behavior;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.constraint.Ordering.Event;
+import io.systole.scheduler.constraint.Ordering.Force;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionOrder;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.OrderFlags;
+import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
+import java.util.List;
+import java.util.Optional;
+
+/// Translates the ordering constraints into orders of the draft plan, in the sequence in which they are configured.
+public final class ConstraintOrders {
+    private ConstraintOrders() {}
+
+    /// Adds the orders. Under `pacemaker` a dependant depends on the whole `first` resource of a constraint. Under `continuity`
+    /// it depends only on the instances that it uses.
+    public static void add(Planning planning) {
+        if (planning.situation().inventory().policy().has(Behavior.DEPEND_ON_USED_INSTANCES))
+            DependencyOrders.add(planning);
+        else addWhole(planning.draft(), planning.constraints().orderings());
+    }
+
+    private static void addWhole(PlanDraft draft, List<Ordering> orderings) {
+        for (Ordering ordering : orderings) {
+            switch (ordering) {
+                case Ordering.Pair(var _, var first, var then, var force) ->
+                        draft.order(end(first), end(then), flags(force, first.task()));
+                case Ordering.AtLeast atLeast ->
+                        addGate(draft, atLeast, atLeast.firsts(), atLeast.thens());
+            }
+        }
+    }
+
+    /// Adds a *gate*: a pseudo-action that can run if at least `ordering.minimum()` of the `firsts` can run.
+    ///
+    /// @param thens events that wait for the gate
+    static void addGate(
+            PlanDraft draft, Ordering.AtLeast ordering, List<Event> firsts, List<Event> thens) {
+        Action gate = draft.clusterAction(ordering.gate(), Optional.empty());
+        gate.setPseudo(true);
+        gate.setMinimumRunnable(ordering.minimum());
+        var passage = ActionOrder.side(gate);
+        for (Event first : firsts)
+            draft.order(end(first), passage, OrderFlag.GATE_COUNT, OrderFlag.SHOWS_THEN);
+        TaskName task =
+                ordering.firsts().isEmpty() ? Task.START : ordering.firsts().getFirst().task();
+        OrderFlags flags = flags(ordering.force(), task).with(OrderFlag.GATE);
+        for (Event then : thens) draft.order(passage, end(then), flags);
+    }
+
+    private static ActionOrder.End end(Event event) {
+        return ActionOrder.side(event.resource(), event.task());
+    }
+
+    static OrderFlags flags(Force force, TaskName firstTask) {
+        return switch (force) {
+            case MANDATORY -> {
+                var flags = OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_THEN);
+                boolean comesUp =
+                        firstTask.equals(Task.START)
+                                || firstTask.equals(Task.PROMOTE)
+                                || firstTask.equals(Task.MIGRATE_FROM);
+                yield comesUp ? flags.with(OrderFlag.GATE) : flags;
+            }
+            case RESTARTING -> OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_THEN);
+            case MANDATORY_INVERSE, RESTARTING_INVERSE ->
+                    OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_FIRST);
+            case ONE_WAY -> OrderFlags.of(OrderFlag.PLAIN, OrderFlag.ONE_WAY);
+            case OPTIONAL -> OrderFlags.of(OrderFlag.PLAIN);
+            case SERIALIZE -> OrderFlags.of(OrderFlag.SERIAL);
+            case LEAVE_BEFORE_COME -> OrderFlags.of(OrderFlag.REQUIRED_SAME_NODE);
+        };
+    }
+}

@@ -1,0 +1,125 @@
+package io.systole.scheduler.dependency;
+
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.constraint.Ordering.Event;
+import io.systole.scheduler.constraint.Ordering.Force;
+import io.systole.scheduler.inventory.Bundle;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.ServingInstances;
+import io.systole.scheduler.placement.InstanceHandover;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.OrderFlags;
+import io.systole.scheduler.planning.Planning;
+
+/// Translates ordering constraints under the `continuity` policy, where a running resource depends only on the instances that
+/// it uses.
+///
+/// Example: `web` is ordered after the clone `disk`. Until `web` has left its node, it uses the `disk` instance on that node.
+/// Before `web` arrives on its target, it needs the instance on the target. Instances on other nodes don't matter.
+///
+/// If the node of `web` has no instance, or if the constraint needs only a minimum of instances, `web` depends on the instances
+/// that stay up. If too few stay up, `web` depends on the whole clone, as under `pacemaker`. Members of a group are treated
+/// separately.
+///
+/// A resource that doesn't run yet waits for the whole dependency, because that interrupts nothing. The rules are in
+/// [ArrivalOrders], [DepartureOrders], [MinimumOrders] and, for bundles, [UsedReplicas].
+final class DependencyOrders {
+    private final EventOrders orders;
+    private final KeptDuringMove keptDuringMove;
+    private final UsedReplicas replicas;
+    private final MinimumOrders minima;
+    private final ArrivalOrders arrivals;
+    private final DepartureOrders departures;
+
+    private DependencyOrders(Planning planning) {
+        var situation = planning.situation();
+        var assignment = planning.assignment();
+        var serving = new ServingInstances(situation, assignment);
+        var handover = new InstanceHandover(situation, assignment);
+        var rollingRestart =
+                new RollingRestart(planning.draft(), situation, assignment, serving, handover);
+        orders = new EventOrders(planning.draft(), situation);
+        keptDuringMove = new KeptDuringMove(situation, planning.constraints(), assignment);
+        replicas = new UsedReplicas(situation, assignment);
+        minima =
+                new MinimumOrders(
+                        orders,
+                        situation,
+                        assignment,
+                        serving,
+                        keptDuringMove,
+                        rollingRestart,
+                        planning.constraints().orderings());
+        arrivals = new ArrivalOrders(orders, situation, assignment, serving);
+        departures = new DepartureOrders(orders, situation, assignment, serving, handover, minima);
+    }
+
+    static void add(Planning planning) {
+        var rules = new DependencyOrders(planning);
+        for (Ordering ordering : planning.constraints().orderings()) {
+            switch (ordering) {
+                case Ordering.Pair pair -> rules.add(pair);
+                case Ordering.AtLeast atLeast -> rules.minima.add(atLeast);
+            }
+        }
+    }
+
+    private void add(Ordering.Pair pair) {
+        Event first = pair.first();
+        Event then = pair.then();
+        var remaining = keptDuringMove.flags(pair);
+        if (remaining.isPresent()) {
+            orders.add(first, then, remaining.get());
+        } else if (isBundled(first.resource()) || isBundled(then.resource())) {
+            addForBundle(pair);
+        } else if (pair.force() == Force.LEAVE_BEFORE_COME) {
+            for (Event leaving : first.parts())
+                for (Event coming : then.parts())
+                    orders.add(leaving, coming, ConstraintOrders.flags(pair.force(), first.task()));
+        } else if (first.comesUp() && then.comesUp()) {
+            for (Event dependant : orders.dependants(then)) arrivals.add(pair, first, dependant);
+        } else if (first.goesDown() && then.goesDown() && pair.force() != Force.MANDATORY) {
+            for (Event dependant : orders.dependants(first)) departures.add(pair, dependant, then);
+        } else {
+            orders.add(first, then, ConstraintOrders.flags(pair.force(), first.task()));
+        }
+    }
+
+    private void addForBundle(Ordering.Pair pair) {
+        Event first = pair.first();
+        Event then = pair.then();
+        OrderFlags flags = ConstraintOrders.flags(pair.force(), first.task());
+        if (first.resource() instanceof Bundle && first.resource().options().notifies())
+            orders.awaitEnd(first, then);
+        if (first.comesUp() && then.comesUp() && !isBundled(then.resource())) {
+            for (Event dependant : orders.dependants(then)) {
+                var reliedOn = replicas.reliedOn(first, dependant);
+                if (reliedOn.isEmpty()) orders.add(first, dependant, flags);
+                for (Event event : reliedOn) orders.add(event, dependant, flags);
+            }
+        } else if (first.goesDown() && then.goesDown() && !isBundled(first.resource())) {
+            for (Event dependant : orders.dependants(first)) {
+                var reliedOn = replicas.reliedOn(then, dependant);
+                if (reliedOn.isEmpty()) {
+                    orders.add(dependant, then, flags);
+                    continue;
+                }
+                for (Event event : reliedOn) orders.add(dependant, event, flags);
+                for (Primitive part : replicas.leftBy(then, dependant))
+                    orders.add(
+                            dependant,
+                            new Event(part, Task.STOP),
+                            OrderFlag.PLAIN,
+                            OrderFlag.LEAVES_FIRST);
+            }
+        } else {
+            orders.add(first, then, flags);
+        }
+    }
+
+    private static boolean isBundled(Resource resource) {
+        return resource.topIncludingBundle() instanceof Bundle;
+    }
+}

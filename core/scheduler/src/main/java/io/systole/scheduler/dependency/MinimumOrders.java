@@ -1,0 +1,156 @@
+package io.systole.scheduler.dependency;
+
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.constraint.Ordering.Event;
+import io.systole.scheduler.constraint.Ordering.Force;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.ServingInstances;
+import io.systole.scheduler.need.ServingInstances.ServedBy;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Adds the orders for a dependant that needs only a minimum of instances (`clone-min`, `require-all=false`). This is one of the
+/// rules of [DependencyOrders]. Example: a running `web` needs one instance of `disk`, and the instance on xen3 stays up.
+///
+/// ```
+/// disk start on xen2 ─┬─> any one ─> web arrives on xen2            disk start on xen2 ─> web arrives on xen2
+/// disk start on xen4 ─┘                                       =>    disk start on xen4
+/// ```
+final class MinimumOrders {
+    private final EventOrders orders;
+    private final Situation situation;
+    private final Assignment assignment;
+    private final ServingInstances serving;
+    private final KeptDuringMove keptDuringMove;
+    private final RollingRestart rollingRestart;
+    private final Map<String, List<Ordering.AtLeast>> byConstraint = new HashMap<>();
+
+    MinimumOrders(
+            EventOrders orders,
+            Situation situation,
+            Assignment assignment,
+            ServingInstances serving,
+            KeptDuringMove keptDuringMove,
+            RollingRestart rollingRestart,
+            List<Ordering> orderings) {
+        this.orders = orders;
+        this.situation = situation;
+        this.assignment = assignment;
+        this.serving = serving;
+        this.keptDuringMove = keptDuringMove;
+        this.rollingRestart = rollingRestart;
+        for (Ordering ordering : orderings)
+            if (ordering instanceof Ordering.AtLeast atLeast)
+                byConstraint
+                        .computeIfAbsent(atLeast.constraintId(), _ -> new ArrayList<>())
+                        .add(atLeast);
+    }
+
+    /// Adds the orders of one constraint. If enough instances stay up, a running dependant waits only for an instance that starts
+    /// on its target. If the ordering is optional, a running dependant keeps running even without the minimum.
+    void add(Ordering.AtLeast ordering) {
+        var waiting = new ArrayList<Event>();
+        var kept = new ArrayList<Event>();
+        boolean needsRollingRestart = false;
+        for (Event then : ordering.thens()) {
+            for (Event dependant : orders.dependants(then)) {
+                boolean relies =
+                        dependant.resource() instanceof Primitive user
+                                && situation.of(user).isActive()
+                                && (ordering.force() != Force.MANDATORY
+                                        || servedBy(ordering, user) != ServedBy.ALL);
+                if (relies) awaitInstanceOnTarget(ordering, dependant);
+                else if (keptDuringMove.isKept(ordering, dependant.resource())) kept.add(dependant);
+                else waiting.add(dependant);
+                if (!relies || enoughStayUp(ordering)) continue;
+                needsRollingRestart = true;
+                // The instances restart in turn, so the dependant's start has to wait for an
+                // instance that stays up.
+                if (ordering.force() == Force.MANDATORY
+                        && movesByRestart((Primitive) dependant.resource())) waiting.add(dependant);
+            }
+        }
+        if (needsRollingRestart) rollingRestart.add(ordering);
+        if (!waiting.isEmpty())
+            ConstraintOrders.addGate(
+                    orders.draft(),
+                    ordering,
+                    ordering.firsts().stream().map(this::unplacedMemberOrSelf).toList(),
+                    waiting);
+        for (Event dependant : waiting)
+            for (Event first : ordering.firsts()) orders.awaitEnd(first, dependant);
+        for (Event dependant : kept)
+            for (Event first : ordering.firsts()) orders.add(first, dependant, OrderFlag.PLAIN);
+    }
+
+    private boolean movesByRestart(Primitive user) {
+        var activity = situation.of(user);
+        return !activity.migratable()
+                && assignment.node(user).filter(it -> !activity.active().contains(it)).isPresent();
+    }
+
+    /// Returns the event to wait for. For a group with a member that has no node, that is this member's event, because the group
+    /// can count as started without the member.
+    private Event unplacedMemberOrSelf(Event first) {
+        if (!(first.resource() instanceof Group) || !first.comesUp()) return first;
+        return first.parts().stream()
+                .filter(it -> assignment.location(it.resource()).isEmpty())
+                .findFirst()
+                .orElse(first);
+    }
+
+    private void awaitInstanceOnTarget(Ordering.AtLeast ordering, Event dependant) {
+        Primitive user = (Primitive) dependant.resource();
+        var to = assignment.node(user);
+        if (to.isEmpty() || situation.of(user).active().contains(to.get())) return;
+        for (Event first : ordering.firsts()) {
+            if (!(first.resource().parent().orElse(null) instanceof Clone)) continue;
+            first.resource()
+                    .forEachPrimitive(server -> {
+                        if (!assignment.node(server).equals(to)) return;
+                        var start = new Event(server, first.task());
+                        if (!serving.isUp(server, first.task()))
+                            orders.add(start, dependant, OrderFlag.PLAIN);
+                        else if (!situation.of(server).active().contains(to.get()))
+                            orders.add(start, dependant, OrderFlag.PLAIN, OrderFlag.YIELDS);
+                    });
+        }
+    }
+
+    ServedBy servedBy(Ordering.AtLeast ordering, Primitive user) {
+        if (assignment.node(user).isEmpty()) return ServedBy.NOTHING;
+        return enoughStayUp(ordering) || rollingRestart.meetsMinimum(ordering)
+                ? ServedBy.OTHER_NODES
+                : ServedBy.ALL;
+    }
+
+    private boolean enoughStayUp(Ordering.AtLeast ordering) {
+        return serving.countStayingUp(ordering) >= ordering.minimum();
+    }
+
+    boolean isKept(Ordering.AtLeast ordering, Primitive user) {
+        return keptDuringMove.isKept(ordering, user);
+    }
+
+    /// If `inverse` is the stop direction of a symmetric ordering with a minimum, returns that ordering.
+    Optional<Ordering.AtLeast> mirroredBy(Ordering.Pair inverse) {
+        return byConstraint.getOrDefault(inverse.constraintId(), List.of()).stream()
+                .filter(it ->
+                        names(it.thens(), inverse.first().resource())
+                                && names(it.firsts(), inverse.then().resource()))
+                .findFirst();
+    }
+
+    private static boolean names(List<Event> events, Resource resource) {
+        return events.stream().map(Event::resource).anyMatch(resource::includes);
+    }
+}

@@ -1,0 +1,77 @@
+package io.systole.scheduler.dependency;
+
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.constraint.Ordering.Event;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.ServingInstances;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.InstanceHandover;
+import io.systole.scheduler.plan.ActionOrder;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Staggers restarts for an ordering constraint that needs a minimum of its `first` resources, under the `continuity` policy. If
+/// too few of these resources stay up, the ones that move by stop and start do so one after another. So the minimum is up at any
+/// time.
+record RollingRestart(
+        PlanDraft draft,
+        Situation situation,
+        Assignment assignment,
+        ServingInstances serving,
+        InstanceHandover handover) {
+    /// Whether staggered restarts keep the minimum up all the time.
+    boolean meetsMinimum(Ordering.AtLeast ordering) {
+        return spare(ordering, movers(ordering)) > 0;
+    }
+
+    /// Orders the restarts in turn, unless the minimum can't be met anyway.
+    void add(Ordering.AtLeast ordering) {
+        var movers = movers(ordering);
+        int spare = spare(ordering, movers);
+        if (spare <= 0) return;
+        for (int i = 0; i + spare < movers.size(); i++)
+            draft.order(
+                    ActionOrder.side(movers.get(i), Task.START),
+                    ActionOrder.side(movers.get(i + spare), Task.STOP),
+                    OrderFlag.PLAIN);
+    }
+
+    /// Returns how many of the resources may be down at the same time.
+    private int spare(Ordering.AtLeast ordering, List<Resource> movers) {
+        return serving.countStayingUp(ordering) + movers.size() - ordering.minimum();
+    }
+
+    private List<Resource> movers(Ordering.AtLeast ordering) {
+        var movers = new ArrayList<Resource>();
+        for (Event first : ordering.firsts())
+            if (first.task().equals(Task.START) && movesAlone(first.resource()))
+                movers.add(first.resource());
+        return movers;
+    }
+
+    /// Whether the resource is healthy, and moves by stop and start without waiting for other instances.
+    private boolean movesAlone(Resource resource) {
+        if (resource instanceof Clone || serving.staysUp(resource, Task.START)) return false;
+        var active = situation.of(resource).active();
+        var to = assignment.location(resource);
+        boolean moves = active.size() == 1 && to.isPresent() && to.get() != active.getFirst();
+        if (!moves || !assignment.of(active.getFirst()).isClean()) return false;
+        boolean isHealthy =
+                resource.primitives().stream()
+                        .map(situation::of)
+                        .allMatch(it -> it.isActive() && !it.failed() && it.managed());
+        return isHealthy && !waitsForSiblings(resource);
+    }
+
+    private boolean waitsForSiblings(Resource resource) {
+        for (Resource at = resource; at.parent().isPresent(); at = at.parent().get())
+            if (at.parent().get() instanceof Clone clone)
+                return clone.copies().ordered() || !handover.needsNoSequence(clone);
+        return false;
+    }
+}

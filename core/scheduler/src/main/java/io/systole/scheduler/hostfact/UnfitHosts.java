@@ -1,0 +1,41 @@
+package io.systole.scheduler.hostfact;
+
+import io.systole.cib.status.HostFact;
+import io.systole.scheduler.inventory.Node;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The hosts that have reported that they can't run a VM. A start uses these hosts only as a last resort, and never a host that
+/// the [StartBans] exclude.
+///
+/// @param areExcluded the VM must not migrate to these hosts. False if the VM would then be stopped, because its present host is
+///                    about to shut down or be fenced
+public record UnfitHosts(
+        Map<Node, List<HostFact.Unfit>> defects, boolean areExcluded, StartBans startBans) {
+    public static final UnfitHosts NONE = new UnfitHosts(Map.of(), false, StartBans.NONE);
+
+    /// The name of a permanent node attribute. It lists the VMs that may migrate from that node even to an unfit host, as
+    /// `web,db`.
+    public static final String FORCED = "systole-forced";
+
+    public UnfitHosts {
+        defects = Collections.unmodifiableMap(new LinkedHashMap<>(defects));
+    }
+
+    public boolean include(Node node) {
+        return defects.containsKey(node);
+    }
+
+    public boolean exclude(Node node) {
+        return areExcluded && include(node);
+    }
+
+    /// Returns the first defect of an unfit host, as a clause.
+    ///
+    /// @param where such as "there" or "on kvm4"
+    public String describe(Node node, String where) {
+        return defects.getOrDefault(node, List.of()).getFirst().describe(where);
+    }
+}

@@ -1,0 +1,56 @@
+package io.systole.scheduler.precedence;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.Need;
+import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.OrderFlags;
+import io.systole.scheduler.plan.PlanDraft;
+import java.util.Optional;
+
+/// Adds orders that keep a mandatory colocation satisfied during a live migration, even without an ordering constraint. Only the
+/// `continuity` policy has these orders.
+///
+/// Example: `web` must run with `disk`, and migrates. The migration may fail, so `disk` stays on the source until `web` has left.
+/// On the target, `disk` is ready before `web` arrives. If both migrate live, both stay up and neither waits for the other.
+public record ColocatedMigrations(PlanDraft draft, Needs needs) {
+    public void add(Assignment assignment) {
+        for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);
+    }
+
+    private void add(Primitive user) {
+        if (!(draft.moveOf(user) instanceof MoveKind.Live(var from, var to, _))) return;
+        for (Need need : needs.of(user))
+            if (need.kind() == Need.Kind.COLOCATION && !need.whenPromoted())
+                need.resource().forEachPrimitive(partner -> add(user, from, to, partner, need));
+    }
+
+    private void add(Primitive user, Node from, Node to, Primitive partner, Need need) {
+        relate(
+                on(from, user, Task.STOP),
+                on(from, partner, need.promoted() ? Task.DEMOTE : Task.STOP),
+                OrderFlag.LEAVES_FIRST);
+
+        relate(
+                on(to, partner, need.promoted() ? Task.PROMOTE : Task.START),
+                on(from, user, Task.MIGRATE_TO),
+                OrderFlag.GATE,
+                OrderFlag.FIRST_NOT_MIGRATING);
+    }
+
+    private Optional<Action> on(Node node, Primitive resource, Task task) {
+        return draft.actionsOn(resource, task, node).stream().findFirst();
+    }
+
+    private void relate(
+            Optional<Action> first, Optional<Action> then, OrderFlag flag, OrderFlag... more) {
+        if (first.isPresent() && then.isPresent())
+            draft.addRelation(first.get(), then.get(), OrderFlags.of(flag, more));
+    }
+}

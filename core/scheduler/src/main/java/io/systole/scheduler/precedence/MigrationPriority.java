@@ -1,0 +1,148 @@
+package io.systole.scheduler.precedence;
+
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.Relation;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Sorts the migrations of a transition under the `continuity` policy: first the one with the longest chain of dependants, then
+/// the largest VM, then the one chosen first.
+///
+/// The chain includes dependants that migrate in parallel with their dependency. So if only some VMs can migrate at once,
+/// dependencies go first. The controller starts migrations in the order in which the graph lists them.
+public final class MigrationPriority {
+    private final List<Action> chosen;
+    private final Map<Action, List<Action>> predecessors = new HashMap<>();
+
+    /// The number of each action's followers that [#measure] has not handled yet.
+    private final Map<Action, Integer> waiting = new HashMap<>();
+
+    private final Map<Action, Integer> lengths = new HashMap<>();
+
+    private MigrationPriority(List<Action> chosen) {
+        this.chosen = chosen;
+    }
+
+    /// Sorts the migrations by urgency. All other actions keep their sequence.
+    public static List<Action> sort(List<Action> chosen, Constraints constraints) {
+        long leaving = chosen.stream().filter(MigrationPriority::isMigrateTo).count();
+        if (leaving == 0) return chosen;
+        if (leaving == 1) return startsFirst(chosen);
+        var priority = new MigrationPriority(chosen);
+        priority.link(constraints);
+        priority.measure();
+        return startsFirst(priority.sorted());
+    }
+
+    /// Moves the migrations to the end if a stopped resource is to be started, so that a controller that is short of job slots
+    /// starts that resource first.
+    private static List<Action> startsFirst(List<Action> actions) {
+        Set<Primitive> stopping =
+                actions.stream()
+                        .filter(it -> it.is(Task.STOP) && !it.isPseudo())
+                        .flatMap(it -> it.primitive().stream())
+                        .collect(Collectors.toSet());
+        boolean isAnyDown =
+                actions.stream()
+                        .filter(it -> it.is(Task.START) && !it.isPseudo())
+                        .flatMap(it -> it.primitive().stream())
+                        .anyMatch(it ->
+                                !stopping.contains(it)
+                                        && !it.agent().isFenceDevice()
+                                        && !(it.top() instanceof Clone));
+        return isAnyDown
+                ? actions.stream()
+                        .sorted(Comparator.comparing(MigrationPriority::isMigrateTo))
+                        .toList()
+                : actions;
+    }
+
+    private static boolean isMigrateTo(Action action) {
+        return action.is(Task.MIGRATE_TO);
+    }
+
+    private void link(Constraints constraints) {
+        var departures = new HashMap<Resource, Action>();
+        for (Action action : chosen) {
+            waiting.put(action, 0);
+            if (isMigrateTo(action)) action.resource().ifPresent(it -> departures.put(it, action));
+        }
+        for (Action action : chosen) {
+            for (Relation relation : action.before())
+                if (relation.isTaken() && waiting.containsKey(relation.other()))
+                    link(relation.other(), action);
+        }
+        for (Ordering ordering : constraints.orderings()) {
+            if (!(ordering instanceof Ordering.Pair pair)
+                    || pair.force() != Ordering.Force.MANDATORY) continue;
+            var thens = departures(pair.then().resource(), departures);
+            if (thens.isEmpty()) continue;
+            for (Action first : departures(pair.first().resource(), departures))
+                for (Action then : thens) link(first, then);
+        }
+    }
+
+    private static List<Action> departures(Resource resource, Map<Resource, Action> departures) {
+        var found = new ArrayList<Action>();
+        resource.forEachPrimitive(part -> {
+            Action departure = departures.get(part);
+            if (departure != null) found.add(departure);
+        });
+        return found;
+    }
+
+    private void link(Action first, Action then) {
+        predecessors.computeIfAbsent(then, _ -> new ArrayList<>()).add(first);
+        waiting.merge(first, 1, Integer::sum);
+    }
+
+    /// Computes the longest path from each action to the end, by removing actions without followers again and again.
+    /// Actions in a cycle get no length.
+    private void measure() {
+        var ends = new ArrayDeque<Action>();
+        for (Action action : chosen) if (waiting.getOrDefault(action, 0) == 0) ends.add(action);
+        while (!ends.isEmpty()) {
+            Action end = ends.remove();
+            int length = lengths.getOrDefault(end, 0) + weight(end);
+            for (Action first : predecessors.getOrDefault(end, List.of())) {
+                lengths.merge(first, length, Math::max);
+                if (waiting.merge(first, -1, Integer::sum) == 0) ends.add(first);
+            }
+        }
+    }
+
+    /// Only actions that take a noticeable time count.
+    private static int weight(Action action) {
+        if (action.isPseudo()) return 0;
+        return switch (action.task()) {
+            case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_TO -> 1;
+            default -> 0;
+        };
+    }
+
+    private List<Action> sorted() {
+        var departures = new ArrayList<Action>();
+        for (Action action : chosen) if (isMigrateTo(action)) departures.add(action);
+        departures.sort(
+                Comparator.comparing((Action action) -> lengths.getOrDefault(action, 0))
+                        .thenComparing(
+                                action -> action.primitive().map(Primitive::memory).orElse(0))
+                        .reversed());
+        var sorted = new ArrayList<Action>(chosen.size());
+        var next = departures.iterator();
+        for (Action action : chosen) sorted.add(isMigrateTo(action) ? next.next() : action);
+        return sorted;
+    }
+}

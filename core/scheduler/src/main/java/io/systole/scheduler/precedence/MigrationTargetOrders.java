@@ -1,0 +1,48 @@
+package io.systole.scheduler.precedence;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.plan.Relation;
+import java.util.List;
+
+/// Makes `migrate_to` wait until the target node is ready, as a start on that node would. The target must be unfenced, and
+/// resources that the VM must not run beside must have stopped there. Only the `continuity` policy adds these orders.
+///
+/// A migrating VM's start is only a pseudo-action, and comes when the VM already runs on the target. So delaying the start would
+/// not be enough. Two VMs that swap places wait for each other; the scheduler then detects the deadlock and plans again.
+public record MigrationTargetOrders(PlanDraft draft, Assignment assignment) {
+    public void add() {
+        for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);
+    }
+
+    private void add(Primitive resource) {
+        if (!(draft.moveOf(resource) instanceof MoveKind.Live(var from, var to, var _))) return;
+        var migrateTo = draft.newest(resource, Task.MIGRATE_TO, from);
+        var start = draft.newest(resource, Task.START, to);
+        if (migrateTo.isEmpty() || start.isEmpty()) return;
+        for (Relation relation : List.copyOf(start.get().before())) {
+            if (preparesNode(relation, to))
+                draft.relate(relation.other(), migrateTo.get(), OrderFlag.PLAIN);
+            else if (clearsNode(relation, to))
+                draft.relate(relation.other(), migrateTo.get(), OrderFlag.PLAIN, OrderFlag.GATE);
+        }
+    }
+
+    private static boolean preparesNode(Relation relation, Node to) {
+        return relation.other().isUnfencing() && relation.other().isOn(to);
+    }
+
+    private static boolean clearsNode(Relation relation, Node to) {
+        Action first = relation.other();
+        return relation.has(OrderFlag.REQUIRED_SAME_NODE)
+                && first.isOn(to)
+                && (first.is(Task.STOP) || first.is(Task.DEMOTE));
+    }
+}

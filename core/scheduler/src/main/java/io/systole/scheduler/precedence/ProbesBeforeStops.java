@@ -1,0 +1,52 @@
+package io.systole.scheduler.precedence;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.MigrationMeta;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/// Makes the stop or demotion of a resource wait for probes: those of its dependencies, and those of its dependants on the same
+/// node. After a clean-up the probed resources may only seem to be stopped. A probe that finds one of them running aborts the
+/// transition before the stop. Only the `continuity` policy adds these orders.
+public final class ProbesBeforeStops {
+    private ProbesBeforeStops() {}
+
+    public static void add(PlanDraft draft, Situation situation, Needs needs) {
+        var ends = new LinkedHashMap<Node, List<Action>>();
+        for (Action action : draft.actions())
+            if ((action.is(Task.STOP) || action.is(Task.DEMOTE))
+                    && action.isRequired()
+                    && !action.isPseudo()
+                    && !action.isMigratable())
+                action.node()
+                        .ifPresent(node ->
+                                ends.computeIfAbsent(node, _ -> new ArrayList<>()).add(action));
+        for (Action probe : draft.actions()) {
+            if (!probe.isProbe() || !(probe.resource().orElse(null) instanceof Primitive probed))
+                continue;
+            // A migration-check follows the arrival, which may itself wait for such a stop.
+            if (probe.meta().containsKey(MigrationMeta.CHECK)) continue;
+            for (Action end : probe.node().map(ends::get).orElse(List.of()))
+                if (end.resource().filter(it -> isNeeded(it, probed, needs)).isPresent())
+                    draft.relate(probe, end, OrderFlag.PLAIN, OrderFlag.YIELDS);
+            if (situation.of(probed).isActive()) continue;
+            for (List<Action> onNode : ends.values())
+                for (Action end : onNode)
+                    if (end.primitive().filter(user -> isNeeded(probed, user, needs)).isPresent())
+                        draft.relate(probe, end, OrderFlag.PLAIN, OrderFlag.YIELDS);
+        }
+    }
+
+    private static boolean isNeeded(Resource resource, Primitive user, Needs needs) {
+        return needs.of(user).stream().anyMatch(need -> need.includes(resource));
+    }
+}

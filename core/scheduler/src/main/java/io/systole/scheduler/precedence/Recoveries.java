@@ -1,0 +1,49 @@
+package io.systole.scheduler.precedence;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.need.ServingInstances;
+import io.systole.scheduler.plan.PlanPaths;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.situation.Situation;
+import java.util.List;
+import java.util.Set;
+
+/// Finds the starts and promotions in a plan that bring a service back up, so that they are not delayed.
+public final class Recoveries {
+    private Recoveries() {}
+
+    /// Returns the starts and promotions of resources that have failed, are lost or are stopped, and of the resources that
+    /// restart with these. Fence devices don't count, nor does an anonymous clone instance while another instance is up.
+    public static Set<PlannedAction> find(PlanPaths paths, Situation situation) {
+        var found = paths.withSuccessors(paths.chosen(it -> bringsUp(it) && isDown(it, situation)));
+        found.removeIf(it -> !bringsUp(it) || (isAnonymous(it) && !isDown(it, situation)));
+        return found;
+    }
+
+    public static boolean bringsUp(PlannedAction action) {
+        return (action.is(Task.START) || action.is(Task.PROMOTE))
+                && !action.isPseudo()
+                && action.primitive().filter(it -> !it.isFenceDevice()).isPresent();
+    }
+
+    private static boolean isAnonymous(PlannedAction action) {
+        return action.primitive().filter(it -> !it.isUnique()).isPresent();
+    }
+
+    private static boolean isDown(PlannedAction action, Situation situation) {
+        Primitive resource = action.primitive().orElseThrow();
+        var instances =
+                resource.isUnique()
+                        ? List.of(resource)
+                        : ServingInstances.interchangeableWith(resource);
+        return instances.stream()
+                .map(situation::of)
+                .noneMatch(it ->
+                        !it.failed()
+                                && it.active().stream()
+                                        .anyMatch(node -> situation.of(node).isClean())
+                                && (action.is(Task.START) || it.role() == Role.PROMOTED));
+    }
+}

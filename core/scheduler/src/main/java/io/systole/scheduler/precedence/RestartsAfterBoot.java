@@ -1,0 +1,141 @@
+package io.systole.scheduler.precedence;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.Need;
+import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.need.PostponedBoots;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionReason;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.OrderFlags;
+import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// Restarts a dependant that is still running when its dependency *boots*: starts after having been down. That happens if a
+/// transition was aborted, or a host was fenced, after the dependency went down and before the dependant was stopped.
+///
+/// ```
+/// db start        =>        app stop ─> db start ─> app start
+/// ```
+///
+/// The dependant's stop comes first, because after the boot no later plan could see that a restart is still due. The dependant
+/// keeps running for as long as one of its dependencies can't start. For a clone, only the start of the first instance counts as
+/// a boot.
+public final class RestartsAfterBoot {
+    private final PlanDraft draft;
+    private final Situation situation;
+    private final Assignment assignment;
+    private final Needs needs;
+
+    public RestartsAfterBoot(Planning planning, Needs needs) {
+        this.draft = planning.draft();
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
+        this.needs = needs;
+    }
+
+    /// Adds the restarts. Call this once it is known which starts can run.
+    ///
+    /// @return whether the draft has changed
+    public boolean add() {
+        if (draft.actions().stream().noneMatch(this::isBoot)) return false;
+        Set<Primitive> postponed =
+                PostponedBoots.of(situation, needs, this::isProbed, this::isStopped);
+        boolean hasChanged = false;
+        for (Resource resource : situation.inventory().all()) {
+            if (!(resource instanceof Primitive user)) continue;
+            if (!situation.of(user).isActive() && isProbed(user)) probeFirst(user);
+            if (!mayRestart(user)) continue;
+            List<Action> boots = boots(user);
+            if (boots.isEmpty()
+                    || boots.stream()
+                            .flatMap(it -> it.primitive().stream())
+                            .anyMatch(postponed::contains)) continue;
+            restart(user, boots);
+            hasChanged = true;
+        }
+        return hasChanged;
+    }
+
+    /// Orders the dependant's probes before the boots, because a probe that finds the dependant running ends the transition.
+    private void probeFirst(Primitive user) {
+        for (Action boot : boots(user))
+            if (!(boot.primitive().orElseThrow().top() instanceof Clone))
+                for (Action probe : draft.actionsOf(user))
+                    if (probe.isProbe() && probe.node().filter(Node::isClusterNode).isPresent())
+                        draft.relate(probe, boot, OrderFlag.PLAIN, OrderFlag.YIELDS);
+    }
+
+    private boolean mayRestart(Primitive user) {
+        var activity = situation.of(user);
+        return activity.active().size() == 1
+                && situation.of(activity.active().getFirst()).isClean()
+                && !activity.failed()
+                && !activity.isLocationUncertain()
+                && !(user.top() instanceof Clone)
+                && assignment.isManaged(user)
+                && !assignment.holds().keepsRunning(user);
+    }
+
+    /// Returns the starts of the resource's dependencies that are down, or none if one of them stays down.
+    private List<Action> boots(Primitive user) {
+        var boots = new ArrayList<Action>();
+        for (Need need : needs.of(user)) {
+            if (!need.restartsAfterBoot()) continue;
+            List<Primitive> down = need.down(situation);
+            var starts =
+                    down.stream()
+                            .flatMap(it -> draft.all(it, Task.START).stream())
+                            .filter(this::isBoot)
+                            .toList();
+            int needed = need.resource() instanceof Clone ? Math.min(1, down.size()) : down.size();
+            if (starts.size() < needed) return List.of();
+            boots.addAll(starts);
+        }
+        return boots;
+    }
+
+    private boolean isProbed(Primitive resource) {
+        return draft.actionsOf(resource).stream()
+                .anyMatch(it -> it.isProbe() && it.isRequired() && it.isRunnable());
+    }
+
+    private boolean isStopped(Primitive resource, Node node) {
+        return draft.actionsOn(resource, Task.STOP, node).stream()
+                .anyMatch(it -> it.isRequired() && it.isRunnable() && !it.isMigratable());
+    }
+
+    private boolean isBoot(Action action) {
+        return action.is(Task.START)
+                && action.isRequired()
+                && action.isRunnable()
+                && !action.isPseudo()
+                && action.primitive()
+                        .filter(it -> !situation.of(it).isActive() && assignment.isManaged(it))
+                        .isPresent();
+    }
+
+    private void restart(Primitive user, List<Action> boots) {
+        for (Action boot : boots) {
+            for (Action stop :
+                    draft.actionsOn(user, Task.STOP, situation.of(user).active().getFirst()))
+                draft.addRelation(stop, boot, OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS));
+            for (Action start : draft.all(user, Task.START)) {
+                draft.addRelation(
+                        boot, start, OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_THEN));
+                if (!start.isMigratable()) continue;
+                start.setMigratable(false);
+                start.suggestReason(ActionReason.Effect.NOT_LIVE, boot);
+            }
+        }
+    }
+}

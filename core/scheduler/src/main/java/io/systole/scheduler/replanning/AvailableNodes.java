@@ -1,0 +1,108 @@
+package io.systole.scheduler.replanning;
+
+import io.systole.model.Score;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.ScoreContribution.Cause;
+import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.situation.Situation;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Finds nodes with enough capacity for a resource. Both the resources that run on a node and those that the plan moves to it
+/// count as using its capacity.
+public final class AvailableNodes {
+    private final Situation situation;
+    private final Assignment assignment;
+    private final RunningResources running;
+    private final Map<Primitive, Node> reserved = new HashMap<>();
+    private final Set<Primitive> relocated = new HashSet<>();
+    private final Map<Node, Utilization> rooms = new HashMap<>();
+
+    public AvailableNodes(PlanReview review) {
+        this.situation = review.situation();
+        this.assignment = review.assignment();
+        this.running = review.running();
+    }
+
+    public boolean isOpen(Primitive resource, Node node) {
+        Score score = assignment.scores(resource).of(node);
+        return assignment.isAllowed(resource, node)
+                && !score.isNegative()
+                && !situation.of(resource).unfit().exclude(node)
+                && assignment.of(node).isUsable()
+                && hasRoom(resource, node)
+                && !hasExcludedResource(resource, node);
+    }
+
+    /// Whether the resource could run on the node if there were room.
+    public boolean lacksOnlyRoom(Primitive resource, Node node) {
+        if (!assignment.isAllowed(resource, node) || !assignment.of(node).isUsable()) return false;
+        if (situation.of(resource).unfit().exclude(node)) return false;
+        boolean lacksRoom = false;
+        for (var contribution : assignment.scores(resource).contributions(node)) {
+            if (contribution.cause() == Cause.CAPACITY) lacksRoom = true;
+            else if (contribution.amount().isNegative()) return false;
+        }
+        return lacksRoom && !hasExcludedResource(resource, node);
+    }
+
+    /// Counts the resource's utilization on this node in addition to its other nodes.
+    public void reserve(Primitive resource, Node node) {
+        reserved.put(resource, node);
+        rooms.clear();
+    }
+
+    /// Counts the resource's utilization on this node only.
+    public void relocate(Primitive resource, Node node) {
+        reserve(resource, node);
+        relocated.add(resource);
+    }
+
+    public boolean isRelocated(Primitive resource) {
+        return relocated.contains(resource);
+    }
+
+    private boolean hasRoom(Primitive resource, Node node) {
+        return situation.inventory().options().placement() == PlacementStrategy.DEFAULT
+                || room(node).suffices(Utilization.neededBy(resource));
+    }
+
+    public Utilization room(Node node) {
+        return rooms.computeIfAbsent(node, this::countRoom);
+    }
+
+    private Utilization countRoom(Node node) {
+        Utilization room = Utilization.read(node.utilization());
+        for (Resource other : situation.inventory().all())
+            if (other instanceof Primitive primitive && countsOn(primitive, node))
+                room = room.minus(Utilization.neededBy(primitive));
+        return room;
+    }
+
+    private boolean countsOn(Primitive resource, Node node) {
+        if (isRelocated(resource)) return reserved.get(resource) == node;
+        return situation.of(resource).active().contains(node)
+                || assignment.node(resource).filter(node::equals).isPresent()
+                || Optional.ofNullable(reserved.get(resource)).filter(node::equals).isPresent();
+    }
+
+    public boolean hasExcludedResource(Primitive resource, Node node) {
+        for (Colocation colocation : running.colocations(resource)) {
+            if (!colocation.score().isMinusInfinity()) continue;
+            Resource other =
+                    colocation.primary() == resource
+                            ? colocation.dependent()
+                            : colocation.primary();
+            if (other.primitives().stream().anyMatch(it -> countsOn(it, node))) return true;
+        }
+        return false;
+    }
+}

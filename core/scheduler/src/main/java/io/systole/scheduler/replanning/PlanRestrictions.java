@@ -1,0 +1,32 @@
+package io.systole.scheduler.replanning;
+
+import io.systole.scheduler.placement.FixedPlacement;
+import io.systole.scheduler.placement.Holds;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The fixed placements (`pins`) and bans that the [HoldPhase]s collect for the next plan.
+public record PlanRestrictions(List<FixedPlacement> pins, List<Holds.Ban> bans) {
+    public static final PlanRestrictions NONE = new PlanRestrictions(List.of(), List.of());
+
+    public static PlanRestrictions by(FixedPlacement fixed) {
+        return NONE.withFixedPlacements(List.of(fixed));
+    }
+
+    public static PlanRestrictions by(Holds.Ban ban) {
+        return NONE.withBans(List.of(ban));
+    }
+
+    public PlanRestrictions withFixedPlacements(List<? extends FixedPlacement> more) {
+        return new PlanRestrictions(
+                Stream.<FixedPlacement>concat(pins.stream(), more.stream()).toList(), bans);
+    }
+
+    public PlanRestrictions withBans(List<Holds.Ban> more) {
+        return new PlanRestrictions(pins, Stream.concat(bans.stream(), more.stream()).toList());
+    }
+
+    public Holds addedTo(Holds holds) {
+        return holds.with(pins, bans);
+    }
+}

@@ -1,0 +1,30 @@
+package io.systole.scheduler.replanning;
+
+import io.systole.scheduler.constraint.ConstraintIndex;
+import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.need.ServingInstances;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.situation.Situation;
+
+/// The input of a [HoldPhase]: the last plan with its interruptions, and the facts about the cluster.
+public record PlanReview(
+        Situation situation,
+        ConstraintIndex constraints,
+        RunningResources running,
+        Needs needs,
+        ImpactAnalysis analysis) {
+    public Assignment assignment() {
+        return analysis.assignment();
+    }
+
+    public ServingInstances serving() {
+        return new ServingInstances(situation, assignment());
+    }
+
+    /// The holds under which the plan was made.
+    public Holds holds() {
+        return assignment().holds();
+    }
+}

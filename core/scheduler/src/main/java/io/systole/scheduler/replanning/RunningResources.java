@@ -1,0 +1,98 @@
+package io.systole.scheduler.replanning;
+
+import io.systole.model.Role;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.situation.ResourceActivity;
+import io.systole.scheduler.situation.Situation;
+import java.util.Optional;
+import java.util.Set;
+
+/// Answers the queries that hold rules have about a running resource: whether and where it can be held, and what it is colocated
+/// with.
+public record RunningResources(Situation situation, Constraints constraints) {
+    /// Whether the resource is healthy, and meant to run.
+    public boolean canBeHeld(Primitive resource) {
+        return isHealthy(resource)
+                && resource.targetRole() != Role.STOPPED
+                && !resource.isRemoved();
+    }
+
+    /// Whether the resource has not failed, runs on one node or migrates to another, and is managed.
+    public boolean isHealthy(Primitive resource) {
+        ResourceActivity activity = situation.of(resource);
+        boolean isSomewhere = activity.active().size() == 1 || activity.halfDone().isPresent();
+        if (!isSomewhere || activity.failed() || isInContainer(resource)) return false;
+        if (followsFailedMember(resource)) return false;
+        if (!activity.managed() || activity.blocked() || constraints.isFrozen(resource))
+            return false;
+
+        return situation.of(node(resource)).isClean();
+    }
+
+    /// An instance of a cloned group is recovered as a whole. Holding its later members would tear it apart.
+    private boolean followsFailedMember(Primitive resource) {
+        return resource.top() instanceof Clone
+                && resource.parent().orElse(null) instanceof Group group
+                && group.isOrdered()
+                && group.members().stream()
+                        .takeWhile(it -> it != resource)
+                        .anyMatch(it -> situation.of(it).failed() && !situation.of(it).blocked());
+    }
+
+    /// Whether the resource lacks quorum or its ticket. Such a resource may be started elsewhere at any moment, so it must not be
+    /// held for the sake of a dependant.
+    public boolean mustStop(Primitive resource) {
+
+        return constraints.lacksTicket(resource)
+                || (!situation.quorate() && situation.inventory().options().stopsWithoutQuorum());
+    }
+
+    /// A resource in the container of a bundle stays when the container does.
+    private static boolean isInContainer(Primitive resource) {
+        return resource.isBundled() && resource.launcher().isPresent() && !resource.isConnection();
+    }
+
+    /// Returns the node on which the resource can be held. During a migration that is the target, because the migration is
+    /// completed first.
+    public Node node(Primitive resource) {
+        var activity = situation.of(resource);
+        return activity.halfDone()
+                .map(MigrationState.AwaitingArrival::target)
+                .orElseGet(() -> activity.active().getFirst());
+    }
+
+    /// Whether the resource's own migration decides where it must be.
+    public boolean settlesMigration(Primitive resource) {
+        return situation.of(resource).migrations().decidesNode();
+    }
+
+    /// Whether the resource is placed on the node on which it runs, and could be fixed there.
+    public boolean staysOn(Primitive resource, Node node, Assignment assignment) {
+        return canBeHeld(resource)
+                && !settlesMigration(resource)
+                && assignment.node(resource).equals(Optional.of(node));
+    }
+
+    public Hold hold(Primitive resource, HoldReason reason) {
+        return hold(resource, Strength.KEEP_NODE, reason);
+    }
+
+    public Hold hold(Primitive resource, Strength strength, HoldReason reason) {
+        return new Hold(resource, node(resource), strength, reason);
+    }
+
+    /// The colocations of the resource and its parents, in either role.
+    public Set<Colocation> colocations(Primitive resource) {
+        return constraints.colocations(resource);
+    }
+}

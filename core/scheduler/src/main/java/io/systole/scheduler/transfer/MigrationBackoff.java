@@ -1,0 +1,145 @@
+package io.systole.scheduler.transfer;
+
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
+import io.systole.cib.status.RetainedMigrationError;
+import io.systole.model.StepNumber.Note;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.InventoryBuilder;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Decides how long a target is avoided after live migrations to it have failed, separately for each resource and
+/// target.
+///
+/// The number of failures in a row is encoded in step numbers ([StepNumber]), and so is kept in the history. Two places have the
+/// number: the entries of the migration, and the entry of the probe that follows on the target. The probe's entry remains when
+/// another target is tried. A failed operation without the number counts as one failure. An attempt does not count if `systoled`
+/// has aborted it, for other work or on request.
+public record MigrationBackoff(OperationHistories status, InventoryBuilder inventoryBuilder) {
+    /// Returns the targets to which the last migration has failed, in natural name order. The end of each pause is recorded as an
+    /// instant at which results may change.
+    ///
+    /// @param name the resource's name in the histories
+    public List<AvoidedTarget> of(Primitive resource, String name) {
+        if (status.isUneventful(name)) return List.of();
+        var options = MigrationOptions.of(resource);
+        var failed = new ArrayList<AvoidedTarget>();
+        var all =
+                status.migrations(name).stream().filter(RecordedMigration::namesBothNodes).toList();
+        for (Node target : inventoryBuilder.nodes()) {
+            var attempts =
+                    all.isEmpty()
+                            ? all
+                            : all.stream().filter(it -> it.goesTo(target.name().value())).toList();
+            long last = lastFailure(name, target, attempts);
+            if (last <= 0 || lastSuccess(attempts) > last) continue;
+            Optional<HistoryEntry> start = lastStart(name);
+            long started = start.map(HistoryEntry::lastChange).orElse(0L);
+            boolean wasRestarted = started >= last && isPostCopy(resource);
+            if (started > last && !wasRestarted) continue;
+            long since = wasRestarted ? start.orElseThrow().end() : last;
+            Optional<RecordedMigration> latest =
+                    attempts.stream()
+                            .filter(RecordedMigration::hasFailed)
+                            .max(Comparator.comparingLong(it -> it.entry().end()));
+            boolean wasAborted = latest.filter(it -> it.entry().wasAborted()).isPresent();
+            int failures =
+                    wasAborted
+                            ? notedFailures(latest.get().entry()) - 1
+                            : failures(name, target, attempts);
+            if (failures <= 0) continue;
+            // The backoff had ended when the aborted attempt began.
+            Instant until =
+                    wasAborted
+                            ? latest.get().entry().began()
+                            : Instant.ofEpochSecond(since).plus(backOff(options, failures));
+            boolean isOver = wasAborted || !inventoryBuilder.now().isBefore(until);
+            if (!isOver) inventoryBuilder.changes().at(until);
+            failed.add(
+                    new AvoidedTarget(
+                            target,
+                            failures,
+                            until,
+                            isOver,
+                            lastSuccess(all) > last,
+                            wasRestarted,
+                            latest.filter(_ -> !wasAborted).map(RecordedMigration::entry),
+                            RetainedMigrationError.of(
+                                    inventoryBuilder.cib().root(),
+                                    status,
+                                    name,
+                                    target.name().value())));
+        }
+        return List.copyOf(failed);
+    }
+
+    /// A failed post-copy migration causes a restart. If that ended the backoff, the next failure and restart would follow at
+    /// once.
+    private boolean isPostCopy(Primitive resource) {
+        return TransferMode.of(inventoryBuilder.parameters(resource, Optional.empty()))
+                == TransferMode.POST_COPY;
+    }
+
+    private static Duration backOff(MigrationOptions options, int failures) {
+        Duration backOff = options.backOff();
+        for (int i = 1; i < failures && backOff.compareTo(options.longestBackOff()) < 0; i++)
+            backOff = backOff.multipliedBy(2);
+        return backOff.compareTo(options.longestBackOff()) < 0 ? backOff : options.longestBackOff();
+    }
+
+    private int failures(String name, Node target, List<RecordedMigration> attempts) {
+        int failures = 1;
+        for (RecordedMigration attempt : attempts)
+            if (attempt.hasFailed()) failures = Math.max(failures, notedFailures(attempt.entry()));
+        for (HistoryEntry probe : failureProbes(target, name))
+            failures = Math.max(failures, notedFailures(probe));
+        return failures;
+    }
+
+    /// Returns probes of the target that were made because a migration to it had failed.
+    private List<HistoryEntry> failureProbes(Node target, String name) {
+        var probes = new ArrayList<HistoryEntry>();
+        for (HistoryEntry entry : status.entries(target.name().value(), name))
+            if (entry.isProbe() && notedFailures(entry) > 0) probes.add(entry);
+        return probes;
+    }
+
+    private static int notedFailures(HistoryEntry entry) {
+        return entry.note() instanceof Note.MigrationFailures(int inARow) ? inARow : 0;
+    }
+
+    private long lastFailure(String name, Node target, List<RecordedMigration> attempts) {
+        long last = 0;
+        for (RecordedMigration attempt : attempts) {
+            if (attempt.hasFailed()) last = Math.max(last, attempt.entry().end());
+        }
+        for (HistoryEntry probe : failureProbes(target, name))
+            last = Math.max(last, probe.lastChange());
+        return last;
+    }
+
+    private static long lastSuccess(List<RecordedMigration> attempts) {
+        long last = 0;
+        for (RecordedMigration attempt : attempts) {
+            if (!attempt.isDeparture() && attempt.entry().succeeded())
+                last = Math.max(last, attempt.entry().lastChange());
+        }
+        return last;
+    }
+
+    /// Returns the latest successful start on any node. Migration failures before it normally no longer count.
+    private Optional<HistoryEntry> lastStart(String name) {
+        return status.nodes().stream()
+                .flatMap(host -> status.entries(host, name).stream())
+                .filter(it -> it.task().equals(Task.START) && it.succeeded())
+                .max(Comparator.comparingLong(HistoryEntry::lastChange));
+    }
+}
