@@ -1,10 +1,11 @@
 package io.systole.operator;
 
 import io.systole.control.migration.PrecheckResult;
+import io.systole.control.replication.CopyRepairer;
+import io.systole.control.replication.GuestFollower;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.view.Snapshot;
-import io.systole.host.definition.CopyRepairer;
-import io.systole.host.definition.GuestFollower;
+import io.systole.host.definition.HelperDefinitions;
 import io.systole.host.facts.FactReporter;
 import io.systole.host.migration.LoadReporter;
 import io.systole.host.migration.LocalHypervisor;
@@ -123,7 +124,7 @@ record HostTasks(
                 new GuestFollower(
                         host,
                         cluster,
-                        LocalHypervisor.HELPER,
+                        new HelperDefinitions(LocalHypervisor.HELPER, cluster),
                         vm -> reports.areCopiesEqual(vm, cluster.document()),
                         clock,
                         tasks.task(
@@ -149,7 +150,8 @@ record HostTasks(
                 new CopyRepairer(
                         host,
                         cluster,
-                        LocalHypervisor.HELPER,
+                        vm -> cluster.cleanUp(vm, host),
+                        new HelperDefinitions(LocalHypervisor.HELPER, cluster),
                         clock,
                         tasks.task("definitions", "This host's definitions are up to date again."),
                         log);

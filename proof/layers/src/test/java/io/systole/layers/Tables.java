@@ -128,6 +128,7 @@ final class Tables {
                             migration  | edit report view
                             facts      | definition edit report view migration
                             history    | secret edit report view workflow
+                            replication | definition edit report . migration facts history
                             load       | edit report view
                             status     | quorum edit report view workflow . text migration load
                             why        | report view text
@@ -220,7 +221,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . transfer migrationhistory hostfact service observe verification explain outage
                     simulator  | . remedy audit
-                    control    | . secret quorum definition edit report view workflow access text xen migration facts history load status why vm request plan execution comparison review diagnosis balance output
+                    control    | . secret quorum definition edit report view workflow access text xen migration facts history replication load status why vm request plan execution comparison review diagnosis balance output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch reports live journal
                     host       | files protocol ssh xen facts definition migration helper

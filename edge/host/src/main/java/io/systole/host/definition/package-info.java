@@ -1,5 +1,4 @@
-/// Uses root's ssh to read and write VM definitions on the hosts, and to run service checks on request. It also keeps this host's
-/// copies of the definitions current.
+/// Connects the tasks that keep this host's definitions current to the root helper.
 @NullMarked
 package io.systole.host.definition;
 

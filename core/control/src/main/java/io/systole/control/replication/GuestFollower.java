@@ -1,7 +1,6 @@
-package io.systole.host.definition;
+package io.systole.control.replication;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.CibStore;
 import io.systole.control.definition.DeviceChange;
@@ -13,11 +12,10 @@ import io.systole.control.facts.GuestReport;
 import io.systole.control.facts.GuestTracker;
 import io.systole.control.history.FollowedDisks;
 import io.systole.control.migration.PrecheckResult;
+import io.systole.control.replication.DefinitionHelper.Inspection;
+import io.systole.control.replication.DefinitionHelper.NewVersion;
 import io.systole.control.report.TaskStatus;
-import io.systole.host.protocol.GuestReportFormat;
-import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
-import io.systole.pacemaker.reports.PrecheckFormat;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A task of `systoled` that updates a VM's definition when its guest on this host switches to another disk image, as after a
@@ -48,6 +45,7 @@ public final class GuestFollower {
     private final NodeName host;
     private final CibStore cluster;
     private final NoteWriter writer;
+    private final DefinitionHelper helper;
     private final Predicate<String> areCopiesEqual;
     private final InstantSource clock;
     private final TaskStatus status;
@@ -58,7 +56,7 @@ public final class GuestFollower {
     private @Nullable Element settledCib;
 
     private List<String> running = List.of();
-    private List<String> lastAnswer = List.of();
+    private Inspection lastAnswer = Inspection.NONE;
     private Optional<Instant> failingSince = Optional.empty();
     private Instant nextAttempt = Instant.EPOCH;
     private volatile List<PrecheckResult> findings = List.of();
@@ -68,14 +66,15 @@ public final class GuestFollower {
     public GuestFollower(
             NodeName host,
             CibStore cluster,
-            RootHelper helper,
+            DefinitionHelper helper,
             Predicate<String> areCopiesEqual,
             InstantSource clock,
             TaskStatus status,
             Consumer<String> log) {
         this.host = host;
         this.cluster = cluster;
-        this.writer = new NoteWriter(host, cluster, helper);
+        this.writer = new NoteWriter(host, cluster);
+        this.helper = helper;
         this.areCopiesEqual = areCopiesEqual;
         this.clock = clock;
         this.status = status;
@@ -109,7 +108,7 @@ public final class GuestFollower {
                     "The definitions do not follow this host's guests (%s)."
                             .formatted(failure.getMessage()),
                     "Take no snapshots meanwhile. Check `systole doctor` and `systemctl status %s`."
-                            .formatted(RootHelper.SOCKET));
+                            .formatted(helper.unit()));
         }
     }
 
@@ -117,14 +116,11 @@ public final class GuestFollower {
         Element document = cluster.document();
         boolean isKnown = document == settledCib;
         if (!isKnown) running = writer.isOnline(document) ? mayBeLibvirtVms(document) : List.of();
-        List<String> answer =
-                running.isEmpty() ? List.of() : writer.ask("guests", running.stream());
+        Inspection answer = running.isEmpty() ? Inspection.NONE : helper.inspect(running);
         inspectedAt = clock.instant();
         if (isKnown && answer.equals(lastAnswer)) return;
-        List<GuestReport> reports = GuestReportFormat.parse(answer);
-        var found =
-                new ArrayList<>(
-                        answer.stream().flatMap(it -> PrecheckFormat.parse(it).stream()).toList());
+        List<GuestReport> reports = answer.reports();
+        var found = new ArrayList<>(answer.findings());
         var verdicts = new LinkedHashMap<String, GuestTracker.Verdict>();
         var errors = new ArrayList<String>();
         try {
@@ -193,20 +189,14 @@ public final class GuestFollower {
     private void follow(String vm, DefinitionNotes notes) throws IOException {
         List<OutdatedDisk> disks = notes.outdatedDisks();
         if (disks.isEmpty() || notes.version().isEmpty()) return;
-        List<String> answer =
-                writer.ask(
-                        "follow",
-                        Stream.concat(
-                                Stream.of(
-                                        writer.peers(), NoteWriter.word(vm, notes.version().get())),
-                                disks.stream().map(it -> DeviceChange.keyOfDisk(it.target()))));
-        DefinitionVersion version = DefinitionVersion.parse(answer.getFirst()).orElseThrow();
-        List<NodeName> lacking = answer.stream().skip(1).map(NodeName::new).toList();
+        List<String> devices =
+                disks.stream().map(it -> DeviceChange.keyOfDisk(it.target())).toList();
+        NewVersion written = helper.follow(vm, notes.version().get(), devices, writer.peers());
         String change = FollowedDisks.describe(disks);
         writer.change(document ->
                 ResourceSettings.with(
                         DefinitionNotes.of(document, vm)
-                                .withVersion(version, lacking)
+                                .withVersion(written.version(), written.lacking())
                                 .withOutdatedDisks(List.of())
                                 .in(document, vm),
                         vm,

@@ -1,9 +1,9 @@
-package io.systole.host.definition;
+package io.systole.control.replication;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OperationHistories;
-import io.systole.control.Cluster;
+import io.systole.control.CibStore;
 import io.systole.control.ClusterReply;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.facts.CopyReport;
@@ -11,7 +11,6 @@ import io.systole.control.facts.CopyReport.State;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.report.VmFinding;
-import io.systole.host.protocol.RootHelper;
 import io.systole.model.ExitCode;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
@@ -25,8 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A task of `systoled` that fetches this host's missing or outdated copies of VM definitions from other hosts, and records in
@@ -45,10 +44,13 @@ public final class CopyRepairer {
     /// Copies are fetched in batches, so that a new host can start the first VMs soon.
     private static final int BATCH = 50;
 
-    private record Attempt(DefinitionVersion version, State state, String peers, Instant at) {}
+    private record Attempt(
+            DefinitionVersion version, State state, List<NodeName> peers, Instant at) {}
 
     private final NodeName host;
-    private final Cluster cluster;
+    private final CibStore cluster;
+    private final Function<String, ClusterReply> cleanUp;
+    private final DefinitionHelper helper;
     private final NoteWriter writer;
     private final InstantSource clock;
     private final TaskStatus status;
@@ -62,16 +64,20 @@ public final class CopyRepairer {
     private String error = "";
     private volatile List<PrecheckResult> findings = List.of();
 
+    /// @param cleanUp erases the history of a resource on this host
     public CopyRepairer(
             NodeName host,
-            Cluster cluster,
-            RootHelper helper,
+            CibStore cluster,
+            Function<String, ClusterReply> cleanUp,
+            DefinitionHelper helper,
             InstantSource clock,
             TaskStatus status,
             Consumer<String> log) {
         this.host = host;
         this.cluster = cluster;
-        this.writer = new NoteWriter(host, cluster, helper);
+        this.writer = new NoteWriter(host, cluster);
+        this.cleanUp = cleanUp;
+        this.helper = helper;
         this.clock = clock;
         this.status = status;
         this.log = log;
@@ -111,22 +117,10 @@ public final class CopyRepairer {
         return notes.getOrDefault(vm, DefinitionNotes.NONE).version().orElseThrow();
     }
 
-    private List<CopyReport> ask(String verb, Stream<String> first, List<String> vms)
-            throws IOException {
-        if (vms.isEmpty()) return List.of();
-        List<String> answer =
-                writer.ask(
-                        verb,
-                        Stream.concat(
-                                first, vms.stream().map(it -> NoteWriter.word(it, version(it)))));
-        if (verb.equals("fetch"))
-            error =
-                    answer.stream()
-                            .filter(it -> it.startsWith("* "))
-                            .findFirst()
-                            .orElse("* no host that is online has it")
-                            .substring(2);
-        return answer.stream().flatMap(it -> CopyReport.parse(it).stream()).toList();
+    private Map<String, DefinitionVersion> versions(List<String> vms) {
+        var versions = new LinkedHashMap<String, DefinitionVersion>();
+        vms.forEach(it -> versions.put(it, version(it)));
+        return versions;
     }
 
     private void repair() throws IOException {
@@ -136,7 +130,8 @@ public final class CopyRepairer {
                         .map(Map.Entry::getKey)
                         .toList();
         var reports = new LinkedHashMap<String, CopyReport>();
-        ask("copies", Stream.empty(), managed).forEach(it -> reports.put(it.vm(), it));
+        if (!managed.isEmpty())
+            helper.compare(versions(managed)).reports().forEach(it -> reports.put(it.vm(), it));
         // Whoever wrote a newer copy is usually about to record it in the CIB.
         recordInCib(
                 reports.values().stream()
@@ -146,15 +141,16 @@ public final class CopyRepairer {
         reports.values().stream()
                 .filter(it -> !it.needsFetch())
                 .forEach(it -> attempts.remove(it.vm()));
-        String peers = writer.peers();
+        List<NodeName> peers = writer.peers();
         List<CopyReport> due = reports.values().stream().filter(it -> isDue(it, peers)).toList();
         due.forEach(it ->
                 attempts.put(
                         it.vm(),
                         new Attempt(version(it.vm()), it.state(), peers, clock.instant())));
         for (List<CopyReport> batch : due.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
-            List<CopyReport> fetched =
-                    ask("fetch", Stream.of(peers), batch.stream().map(CopyReport::vm).toList());
+            var answer = helper.fetch(versions(batch.stream().map(CopyReport::vm).toList()), peers);
+            error = answer.errors().stream().findFirst().orElse("no host that is online has it");
+            List<CopyReport> fetched = answer.reports();
             fetched.forEach(it -> reports.put(it.vm(), it));
             recordInCib(fetched.stream().filter(it -> it.state() != State.NEWER).toList());
             cleanUpRepaired(
@@ -179,7 +175,7 @@ public final class CopyRepairer {
         return state == State.MISSING || state == State.OLDER;
     }
 
-    private boolean isDue(CopyReport report, String peers) {
+    private boolean isDue(CopyReport report, List<NodeName> peers) {
         Attempt last = attempts.get(report.vm());
         return report.needsFetch()
                 && (last == null
@@ -218,7 +214,7 @@ public final class CopyRepairer {
         for (String vm : repaired)
             if (histories.entries(host.value(), vm).stream()
                     .anyMatch(it -> it.exitCode() == ExitCode.NOT_INSTALLED)) {
-                if (cluster.cleanUp(vm, host) instanceof ClusterReply.Refused(var reason))
+                if (cleanUp.apply(vm) instanceof ClusterReply.Refused(var reason))
                     throw new IOException(reason);
             }
     }
