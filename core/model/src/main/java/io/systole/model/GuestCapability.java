@@ -17,5 +17,9 @@ public enum GuestCapability {
     /// QEMU's guest agent can check a service, and set the clock after a migration.
     GUEST_AGENT,
     /// The guest's load is measured, so that it can be balanced.
-    LOAD
+    LOAD,
+    /// `systole edit --from-guest` takes the devices of the running guest into the definition.
+    ADOPTED_DEVICES,
+    /// The resource agent runs the service check as a part of the migration, so that dependants wait for it.
+    CHECKED_ARRIVAL
 }

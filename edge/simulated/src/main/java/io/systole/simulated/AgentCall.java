@@ -1,5 +1,7 @@
 package io.systole.simulated;
 
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
 import io.systole.control.workflow.ServiceCheck;
 import io.systole.model.AgentName;
 import io.systole.model.LenientParser;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 /// @param options  the `migrate_options` of a VM
 /// @param partner  the target of `migrate_to`, the source of `migrate_from`
 /// @param hasScript whether the agent runs the packaged script for service checks. The Xen agent doesn't run it in `migrate_from`
+/// @param kind     empty unless the agent is `VirtualDomain` or `Xen`
 /// @param waitsInBackground whether that script may end a start before the service answers
 public record AgentCall(
         String resource,
@@ -32,7 +35,7 @@ public record AgentCall(
         Optional<NodeName> partner,
         String options,
         Duration timeout,
-        boolean hasScript,
+        boolean hasScript, Optional<GuestKind> kind,
         boolean waitsInBackground) {
     private static final int DEFAULT_TIMEOUT = 20_000;
 
@@ -41,7 +44,8 @@ public record AgentCall(
                 step.operation().equals(Task.MIGRATE_FROM) ? "migrate_source" : "migrate_target";
         var resource = step.resource().orElseThrow();
         var agent = new AgentName(resource.standard(), resource.provider(), resource.type());
-        return new AgentCall(
+        Optional<GuestKind> kind = GuestKind.of(agent, step.attributes());
+ return new AgentCall(
                 resource.id(),
                 agent.guest(step.attributes()).orElse(""),
                 isValid(step),
@@ -55,8 +59,7 @@ public record AgentCall(
                                 .map(text -> LenientParser.atLeast(text, 1))
                                 .orElse(DEFAULT_TIMEOUT)),
                 ServiceCheck.scripts(step.attributes()).contains(ServiceCheck.SCRIPT)
-                        && !(agent.type().equals("Xen")
-                                && step.operation().equals(Task.MIGRATE_FROM)),
+                        && !(lacks(kind, GuestCapability.CHECKED_ARRIVAL) && step.operation().equals(Task.MIGRATE_FROM)), kind,
                 step.meta(ServiceWait.META.replace('-', '_')).isPresent());
     }
 
@@ -64,6 +67,10 @@ public record AgentCall(
     private static boolean isValid(Step step) {
         return Stream.of("migration_speed", "migration_downtime")
                 .allMatch(name -> step.attributes().getOrDefault(name, "0").matches("[0-9]+"));
+    }
+
+    private static boolean lacks(Optional<GuestKind> kind, GuestCapability capability) {
+        return kind.filter(it -> !it.has(capability)).isPresent();
     }
 
     public boolean is(Task task) {

@@ -1,5 +1,6 @@
 package io.systole.cli.vm;
 
+import io.systole.model.GuestCapability;
 import io.systole.cib.document.Element;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
@@ -60,12 +61,12 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
     }
 
     Kind kind() {
-        return guest.isXen() ? Kind.XEN : Kind.LIBVIRT;
+        return Kind.of(guest.kind());
     }
 
     /// Returns libvirt's XML of the domain on the VM's host; empty if the VM does not run, or libvirt does not know it.
     Optional<Definition> dump(TargetHosts hosts, Verb verb, String domain) {
-        return host.filter(_ -> kind() == Kind.LIBVIRT)
+        return host.filter(_ -> guest.kind().has(GuestCapability.ADOPTED_DEVICES))
                 .map(it -> hosts.attempt(it, new Call(verb, domain)))
                 .filter(DomainHosts.Reply::isOk)
                 .map(it -> DefinitionLoader.ofGuest(it.text(), domain));

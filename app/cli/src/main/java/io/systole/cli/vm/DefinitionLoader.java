@@ -49,7 +49,7 @@ final class DefinitionLoader {
     /// Parses a definition that a person has written, and validates it against libvirt's schema if this host has the validator.
     static Definition validate(TargetHosts hosts, Kind kind, String text, String origin) {
         Definition definition = parse(kind, text, origin);
-        if (kind == Kind.XEN) return definition;
+        if (!kind.verbs().contains(Verb.VALIDATE)) return definition;
         Reply reply = hosts.attempt(hosts.here, new Call(Verb.VALIDATE, origin, text));
         if (reply.isError()) throw invalid(reply.text().strip().replace("domain.xml", origin));
         return definition;

@@ -61,7 +61,7 @@ final class DomainInventory {
     }
 
     private static Call call(DomainFact it) {
-        if (it.fact() == Fact.XEN_FILE) return new Call(Verb.READ, it.file());
+        if (!it.file().isEmpty()) return new Call(Verb.READ, it.file());
         return new Call(it.fact() == Fact.RUNNING ? Verb.DUMP_LIVE : Verb.DUMP, it.domain());
     }
 
@@ -75,9 +75,7 @@ final class DomainInventory {
         List<String> files = about(domain, Fact.NAMED).map(DomainFact::file).toList();
         return configured.stream()
                 .filter(it ->
-                        (it.isXen() && it.parameters().containsKey("name"))
-                                ? domain.equals(it.parameters().get("name"))
-                                : files.contains(it.definition().orElse("")))
+                        it.kind().domain("", it.parameters(), files.contains(it.definition().orElse("")) ? domain : "").filter(domain::equals).isPresent())
                 .map(Guest::resource)
                 .findFirst();
     }
@@ -126,16 +124,22 @@ final class DomainInventory {
                             .formatted(domain, NameList.or(hosts.unreachable())));
     }
 
-    Found find(String domain) {
-        Optional<NodeName> running = host(domain);
+    /// Returns which definition of the domain counts: that of the hypervisor that runs it, or else libvirt's if it has one.
+    private Kind kindOf(String domain) {
         boolean isXen =
                 (about(domain, Fact.XEN_RUNNING).findAny().isPresent()
                                 && about(domain, Fact.RUNNING).findAny().isEmpty())
                         || about(domain, Fact.DEFINED).findAny().isEmpty();
-        List<DomainFact> all = about(domain, isXen ? Fact.XEN_FILE : Fact.DEFINED).toList();
+        return isXen ? Kind.XEN : Kind.LIBVIRT;
+    }
+
+    Found find(String domain) {
+        Optional<NodeName> running = host(domain);
+        Kind kind = kindOf(domain);
+List<DomainFact> all = about(domain, kind.listedAs).toList();
         List<DomainFact> there =
                 all.stream().filter(it -> running.equals(Optional.of(it.host()))).toList();
-        List<Found> found = (there.isEmpty() ? all : there).stream().map(this::read).toList();
+        List<Found> found = (there.isEmpty() ? all : there).stream().map(it -> read(kind, it)).toList();
         if (found.isEmpty())
             throw running.map(it ->
                             new Failure(
@@ -152,12 +156,10 @@ final class DomainInventory {
         return found.getFirst();
     }
 
-    private Found read(DomainFact it) {
-        boolean isXen = it.fact() == Fact.XEN_FILE;
-        String origin = "%s on %s".formatted(isXen ? it.file() : "libvirt", it.host());
-        return new Found(
-                DefinitionLoader.parse(
-                        isXen ? Kind.XEN : Kind.LIBVIRT, text(it), isXen ? it.file() : origin),
+    private Found read(Kind kind, DomainFact it) {
+        boolean isFile = !it.file().isEmpty();
+        String origin = "%s on %s".formatted(isFile ? it.file() : "libvirt", it.host());
+        return new Found(DefinitionLoader.parse(kind, text(it), isFile ? it.file() : origin),
                 it.host(),
                 it.file(),
                 origin);

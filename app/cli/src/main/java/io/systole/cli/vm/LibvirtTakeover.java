@@ -1,5 +1,6 @@
 package io.systole.cli.vm;
 
+import io.systole.model.GuestCapability;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.definition.Definition;
@@ -126,7 +127,7 @@ final class LibvirtTakeover {
     /// Returns the state files that a stop or a start on another host would lose.
     private List<HostUse> unsafeFiles(Domain domain) {
         Definition definition = domain.definition();
-        if (!definition.hypervisor().startsWith("qemu")) return List.of();
+        if (!definition.guestKind().has(GuestCapability.KEPT_STATE)) return List.of();
         // libvirt may have chosen another path than the usual one.
         return Stream.concat(Stream.of(definition), domain.guest().stream())
                 .flatMap(it -> it.stateFiles().stream())
@@ -256,7 +257,7 @@ final class LibvirtTakeover {
                 definition.stateCopy().isEmpty()
                         && definition.stateFiles().stream()
                                 .anyMatch(it -> it.role() == HostUse.Role.TPM_STATE);
-        if (definition.kind() == Definition.Kind.LIBVIRT && !hasUnsavedTpm)
+        if (definition.kind().verbs().contains(Verb.UNDEFINE) && !hasUnsavedTpm)
             removals.add(new Call(Verb.UNDEFINE, definition.name()));
         if (hasUnsavedTpm)
             remarks.add(

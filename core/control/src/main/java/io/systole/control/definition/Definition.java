@@ -1,5 +1,10 @@
 package io.systole.control.definition;
 
+import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.model.AgentName;
+import io.systole.model.GuestKind;
+import java.util.stream.Stream;
+import java.util.Map;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -10,7 +15,7 @@ import java.util.regex.Pattern;
 ///
 /// @param text       as written. It may hold passwords
 /// @param uuid       empty if it has none
-/// @param hypervisor libvirt's URI; empty for `xl`
+/// @param parameters what the resource agent needs for this guest, beside the path of the definition
 /// @param memory     in MiB
 /// @param unchecked  the elements that refer to something on the host, and that the parser does not understand
 /// @param isTpmKept  whether libvirt keeps the state of the TPM when the domain stops
@@ -19,7 +24,7 @@ public record Definition(
         String text,
         String name,
         String uuid,
-        String hypervisor,
+        Map<String, String> parameters,
         long memory,
         int cpus,
         List<HostUse> uses,
@@ -33,9 +38,35 @@ public record Definition(
             Pattern.compile(
                     "(?m)<name>(.*)</name>\\h*$|^\\h*name\\h*=\\h*[\"']([^\"'%\\n]*)[\"']\\h*(?:[#;].*)?$");
 
+    /// The format of a definition, with the resource agent that reads it.
     public enum Kind {
-        LIBVIRT("VirtualDomain", "config", "/etc/libvirt/cluster", ".xml"),
-        XEN("Xen", "xmfile", "/etc/xen", ".cfg");
+        LIBVIRT("VirtualDomain", "config", "/etc/libvirt/cluster", ".xml", DomainFact.Fact.DEFINED) {
+            @Override
+            ParseResult parse(String text) {
+                return DomainXml.parse(text, true);
+            }
+
+            @Override
+            public Map<String, String> usualTransport() {
+                return Map.of("migration_transport", "ssh");
+            }
+
+            @Override
+            public List<String> autosetUtilization() {
+                return List.of("cpu", "hv_memory", "host_memory");
+            }
+
+            @Override
+            public List<Verb> verbs() {
+                return List.of(Verb.VALIDATE, Verb.UNDEFINE);
+            }
+        },
+        XEN("Xen", "xmfile", "/etc/xen", ".cfg", DomainFact.Fact.XEN_FILE) {
+            @Override
+            ParseResult parse(String text) {
+                return XenConfig.parse(text);
+            }
+        };
 
         public final String agent;
 
@@ -45,16 +76,51 @@ public record Definition(
         public final String usualDirectory;
         public final String extension;
 
-        Kind(String agent, String parameter, String usualDirectory, String extension) {
+        /// How a host lists a definition of this kind.
+        public final DomainFact.Fact listedAs;
+
+        Kind(String agent, String parameter, String usualDirectory, String extension, DomainFact.Fact listedAs) {
             this.agent = agent;
             this.parameter = parameter;
             this.usualDirectory = usualDirectory;
             this.extension = extension;
+this.listedAs = listedAs;
         }
 
         public static Kind of(String text) {
             return text.stripLeading().startsWith("<") ? LIBVIRT : XEN;
         }
+
+        public static Kind of(GuestKind guest) {
+            return Stream.of(values()).filter(it -> it.agent.equals(guest.agent())).findFirst().orElseThrow();
+        }
+
+        abstract ParseResult parse(String text);
+
+        /// Returns the parameters without which the agent can't reach another host.
+        public Map<String, String> usualTransport() {
+            return Map.of();
+        }
+
+        /// Returns the utilization attributes that the agent sets by itself, unless it is told not to.
+        public List<String> autosetUtilization() {
+            return List.of();
+        }
+
+        /// Returns what the hypervisor can do with such a definition: validate it, and remove its own one.
+        public List<Verb> verbs() {
+            return List.of();
+        }
+    }
+
+    /// Returns libvirt's URI; empty for `xl`.
+    public String hypervisor() {
+        return parameters.getOrDefault("hypervisor", "");
+    }
+
+    /// Returns the hypervisor that the definition is written for.
+    public GuestKind guestKind() {
+        return GuestKind.of(new AgentName("ocf", "heartbeat", kind.agent), parameters).orElseThrow();
     }
 
     /// Returns the files with the TPM state and the UEFI variables.
@@ -76,10 +142,7 @@ public record Definition(
     public static ParseResult parse(Kind kind, String text) {
         int undecoded = text.indexOf('\uFFFD');
         if (undecoded >= 0) return new Invalid(lineAt(text, undecoded), "this is not UTF-8");
-        return switch (kind) {
-            case LIBVIRT -> DomainXml.parse(text, true);
-            case XEN -> XenConfig.parse(text);
-        };
+        return kind.parse(text);
     }
 
     /// Parses the XML that libvirt reports for a domain. No resource agent reads this XML, so unlike a definition file it may

@@ -42,7 +42,7 @@ public final class DomainComparison {
 
     /// Returns the differences; none for Xen definitions.
     public static List<DeviceChange> between(Definition defined, Definition used) {
-        if (defined.kind() == Definition.Kind.XEN) return List.of();
+        if (!isDomainXml(defined)) return List.of();
         return new DomainComparison(
                         new XmlText(defined.text()).root(), new XmlText(used.text()).root())
                 .pairs.stream().map(Pair::change).toList();
@@ -57,12 +57,16 @@ public final class DomainComparison {
 
     /// Returns whether the definition names the outdated image for that disk.
     public static boolean isOutdated(Definition definition, OutdatedDisk disk) {
-        return definition.kind() == Definition.Kind.LIBVIRT
+        return isDomainXml(definition)
                 && DomainXml.below(new XmlText(definition.text()).root(), "devices", "disk")
                         .map(DomainDisk::new)
                         .anyMatch(it ->
                                 it.target().equals(disk.target())
                                         && it.labels().contains(disk.defined()));
+    }
+
+    private static boolean isDomainXml(Definition definition) {
+        return definition.kind() == Definition.Kind.LIBVIRT;
     }
 
     List<Pair> pairs() {

@@ -1,5 +1,8 @@
 package io.systole.control.definition;
 
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
+import java.util.Map;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.definition.ParseResult.Invalid;
@@ -49,7 +52,7 @@ final class DomainXml {
                 text,
                 name.get().text(),
                 uuid,
-                hypervisor(domain.attribute("type", "")),
+                Map.of("hypervisor", hypervisor(domain)),
                 bytes.getAsLong() >> 20,
                 Integer.parseInt(cpus),
                 uses.uses(),
@@ -82,7 +85,10 @@ final class DomainXml {
                 .replaceFirst("^(\\w{8})(\\w{4})(\\w{4})(\\w{4})(\\w{12})$", "$1-$2-$3-$4-$5");
     }
 
-    private static String hypervisor(String type) {
+    
+
+    private static String hypervisor(Element domain) {
+ String type = domain.attribute("type", "");
         return (type.matches("|kvm") ? "qemu" : type) + ":///system";
     }
 

@@ -29,8 +29,7 @@ final class AgentDiagnostic {
         var misplaced = new ArrayList<String>();
         var withShortStop = new ArrayList<String>();
         for (PlacedResource vm : cluster.status().vms()) {
-            String agent = observed.agent(vm.id()).map(AgentName::type).orElse("");
-            if (!agent.equals("VirtualDomain") && !agent.equals("Xen")) continue;
+            if (observed.agent(vm.id()).filter(AgentName::isLibvirtOrXen).isEmpty()) continue;
             Map<String, String> parameters =
                     observed.parameters(
                             vm.id(), vm.host().orElse(cluster.snapshot().hosts().getFirst()));

@@ -145,22 +145,13 @@ public final class DefectFinder {
     private static Optional<String> definedName(Guest guest, List<PrecheckResult> results) {
         for (PrecheckResult result : results)
             if (result instanceof PrecheckResult.Defined(_, _, var domain))
-                return domain.isEmpty() || nameParameter(guest).isPresent()
-                        ? withoutDefinition(guest)
-                        : Optional.of(domain);
+                return guest.kind().domain(guest.resource(), guest.parameters(), domain);
         return Optional.empty();
     }
 
     /// Returns the domain that the agent looks for on a host that lacks the definition. Only the Xen agent looks for one then.
     private static Optional<String> withoutDefinition(Guest guest) {
-        return guest.isXen()
-                ? nameParameter(guest).or(() -> Optional.of(guest.resource()))
-                : Optional.empty();
-    }
-
-    private static Optional<String> nameParameter(Guest guest) {
-        return Optional.ofNullable(guest.parameters().get("name"))
-                .filter(it -> guest.isXen() && !it.isEmpty());
+        return guest.kind().domain(guest.resource(), guest.parameters(), "");
     }
 
     /// Guesses the domain from the file name, because libvirt names its own files after their domains.

@@ -1,5 +1,7 @@
 package io.systole.control.report;
 
+import io.systole.model.GuestTool;
+import io.systole.model.GuestKind;
 import io.systole.model.Commands;
 import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
@@ -13,21 +15,17 @@ public record Autostart(String resource, NodeName host, String file) {
         file = ForeignText.plain(file);
     }
 
-    private boolean isXen() {
-        return file.startsWith("/etc/xen/");
-    }
+    private GuestTool tool() {
+ return GuestKind.ofAutostart(file).tool();
+ }
 
     public String sentence() {
         return "%s starts %s at each boot, by %s, wherever else it runs."
-                .formatted(host, resource, isXen() ? "xendomains" : "libvirt's autostart");
+                .formatted(host, resource, tool().autostarter());
     }
 
     /// Returns the command that disables the autostart, to be run on the host.
     public String command() {
-        return isXen()
-                ? "systemctl disable xendomains"
-                : Commands.of("virsh autostart --disable {0}")
-                        .with(file.replaceAll(".*/|\\.xml$", ""))
-                        .pacemaker();
+        return tool().disableAutostart(file.replaceAll(".*/|\\.xml$", ""));
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.control.status;
 
+import io.systole.model.GuestCapability;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.report.LeftoverDomain;
@@ -70,7 +71,7 @@ public final class DomainRisk {
                                                 cluster,
                                                 host)
                                         .stream()
-                                        .anyMatch(it -> !it.isXen()))
+                                        .anyMatch(it -> it.kind().has(GuestCapability.ADOPTED_DEVICES)))
                         .toList();
         return hosts.isEmpty()
                 ? Optional.empty()

@@ -35,8 +35,7 @@ public final class VmResources {
                     "migrateuri",
                     "node_ip_attribute");
 
-    /// The utilization attributes that VirtualDomain sets by itself.
-    private static final List<String> AUTOSET = List.of("cpu", "hv_memory", "host_memory");
+    
 
     private final Snapshot cluster;
     private final List<Guest> guests;
@@ -87,7 +86,7 @@ public final class VmResources {
 
     private Stream<Map<String, String>> others(Kind kind) {
         return guests.stream()
-                .filter(it -> it.isXen() == (kind == Kind.XEN))
+                .filter(it -> Kind.of(it.kind()) == kind)
                 .map(Guest::parameters);
     }
 
@@ -101,14 +100,11 @@ public final class VmResources {
     public Map<String, String> parameters(NewVm vm) {
         Kind kind = vm.definition().kind();
         var parameters = new LinkedHashMap<>(Map.of(kind.parameter, vm.file()));
-        if (kind == Kind.XEN) parameters.put("name", vm.definition().name());
-        else parameters.put("hypervisor", vm.definition().hypervisor());
+        parameters.putAll(vm.definition().parameters());
         parameters.putAll(
                 commonest(others(kind).map(VmResources::transport).filter(it -> !it.isEmpty()))
                         .orElse(
-                                kind == Kind.XEN
-                                        ? Map.of()
-                                        : Map.of("migration_transport", "ssh")));
+                                kind.usualTransport()));
         List<String> options =
                 others(kind).map(it -> it.getOrDefault("migrate_options", "")).distinct().toList();
         // Options that `doctor` warns of, or that belong to local disks, are not copied.
@@ -116,8 +112,7 @@ public final class VmResources {
                 && !options.getFirst().matches("|.*(postcopy|--p2p|--copy-storage).*"))
             parameters.put("migrate_options", options.getFirst());
         // With a placement strategy, no host can run a VM that needs what the hosts don't declare.
-        if (kind == Kind.LIBVIRT && usesUtilization())
-            for (String name : AUTOSET)
+        if (usesUtilization()) for (String name : kind.autosetUtilization())
                 if (!utilizationNames().contains(name))
                     parameters.put("autoset_utilization_" + name, "false");
         parameters.putAll(vm.parameters());
@@ -212,8 +207,7 @@ public final class VmResources {
                 pair -> {
                     String name = pair.attribute("name", "");
                     boolean isAutoset =
-                            definition.kind() == Kind.LIBVIRT
-                                    && AUTOSET.contains(name)
+                            definition.kind().autosetUtilization().contains(name)
                                     && LenientParser.isTrue(
                                             parameters.getOrDefault(
                                                     "autoset_utilization_" + name, "true"));

@@ -1,5 +1,7 @@
 package io.systole.control.workflow;
 
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.FailedCheck;
@@ -195,8 +197,8 @@ public record ServiceCheck(String spec, Duration timeout) {
     /// Returns why the check would not work for the VM as it is configured.
     public Optional<String> obstacle(Snapshot cluster, String vm) {
         var observed = cluster.observe();
-        String agent = observed.agent(vm).map(AgentName::type).orElse("");
-        if (!agent.equals("VirtualDomain") && !agent.equals("Xen"))
+        Optional<GuestKind> kind = observed.guestKind(vm);
+ if (kind.isEmpty())
             return Optional.of(
                     "%s can't have a check: only single VMs of the agents VirtualDomain and Xen can."
                             .formatted(vm));
@@ -205,7 +207,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                 .anyMatch(host -> !scripts(observed.parameters(vm, host)).contains(SCRIPT)))
             return Optional.of(
                     "The parameter %s of %s lacks %s on a host.".formatted(PARAMETER, vm, SCRIPT));
-        if (agent.equals("Xen") && spec.startsWith("agent"))
+        if (!kind.get().has(GuestCapability.GUEST_AGENT) && spec.startsWith("agent"))
             return Optional.of(
                     "%s is a Xen guest, and has no QEMU guest agent. Check it by tcp:// or http://."
                             .formatted(vm));

@@ -1,5 +1,6 @@
 package io.systole.scheduler.observe;
 
+import io.systole.model.GuestKind;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.HostFact;
 import io.systole.model.AgentName;
@@ -302,6 +303,13 @@ public final class Observation {
                 .resource(resourceName)
                 .map(it -> inventory.parameters(it, inventory.node(node.value())))
                 .orElse(Map.of());
+    }
+
+    /// Returns the hypervisor of the VM with this name; empty unless its agent is `VirtualDomain` or `Xen`.
+    public synchronized Optional<GuestKind> guestKind(String resourceName) {
+        var inventory = situation.inventory();
+        Map<String, String> parameters = inventory.resource(resourceName).map(it -> inventory.parameters(it, Optional.empty())).orElse(Map.of());
+        return agent(resourceName).flatMap(it -> GuestKind.of(it, parameters));
     }
 
     /// Whether the node itself is in maintenance mode.

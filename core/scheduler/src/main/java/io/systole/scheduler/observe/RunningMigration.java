@@ -1,5 +1,7 @@
 package io.systole.scheduler.observe;
 
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
 import io.systole.model.Behavior;
 import io.systole.model.Interval;
 import io.systole.model.NodeName;
@@ -52,7 +54,7 @@ public record RunningMigration(
 
     /// Whether the parameter `hypervisor` names the libvirt on which the root helper acts.
     public static boolean isSystemLibvirt(String uri) {
-        return uri.isEmpty() || uri.equals("qemu:///system") || uri.equals("qemu+unix:///system");
+        return GuestKind.ofLibvirt(uri).has(GuestCapability.ABORT);
     }
 
     static Optional<RunningMigration> of(Primitive vm, Situation situation) {
@@ -79,9 +81,7 @@ public record RunningMigration(
             return Optional.of(Obstacle.POLICY);
         var parameters = inventory.parameters(vm, Optional.of(source));
         boolean isSupported =
-                (ConvergenceOptions.isQemu(vm, parameters)
-                                && isSystemLibvirt(parameters.getOrDefault("hypervisor", "")))
-                        || vm.agent().type().equals("Xen");
+                GuestKind.of(vm.agent(), parameters).filter(it -> it.has(GuestCapability.ABORT)).isPresent();
         if (!isSupported || !vm.isUnique()) return Optional.of(Obstacle.AGENT);
         if (TransferMode.of(parameters) == TransferMode.POST_COPY)
             return Optional.of(Obstacle.POST_COPY);

@@ -1,5 +1,6 @@
 package io.systole.scheduler.situation;
 
+import io.systole.model.GuestKind;
 import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.model.Commands;
@@ -75,13 +76,7 @@ public final class UncertainVmFinder {
                         .filter(it -> hosts.size() == 1 && !hosts.contains(it))
                         .filter(_ -> !activity.failed() && !activity.maintenance())
                         .map(Node::name);
-        String stop =
-                Commands.of(
-                                vm.agent().type().equals("Xen")
-                                        ? "xl destroy {0}"
-                                        : "virsh destroy {0}")
-                        .with(ForeignText.plain(reports.getFirst().fact().domain()))
-                        .pacemaker();
+        String stop = GuestKind.of(vm.agent(), situation.parameters(vm, Optional.of(hosts.getFirst()))).orElseThrow().tool().destroy(ForeignText.plain(reports.getFirst().fact().domain()));
         return Optional.of(
                 new StrayGuest(
                         vm.id(),

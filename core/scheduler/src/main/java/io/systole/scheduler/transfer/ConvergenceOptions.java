@@ -38,7 +38,7 @@ public record ConvergenceOptions(boolean throttles, Duration maxPause) {
     }
 
     /// Without the parameter `hypervisor` the agent uses libvirt's default, which is QEMU on all but Xen hosts.
-    public static boolean isQemu(Primitive vm, Map<String, String> parameters) {
+    private static boolean isQemu(Primitive vm, Map<String, String> parameters) {
         String hypervisor = parameters.getOrDefault("hypervisor", "");
         return vm.agent().type().equals("VirtualDomain")
                 && (hypervisor.isEmpty() || hypervisor.startsWith("qemu"));
