@@ -2,24 +2,58 @@ package io.systole.model;
 
 /// Something that Systole can do for a VM only under some hypervisors. [GuestKind] says under which.
 public enum GuestCapability {
-    /// A running migration shows how far it is.
-    PROGRESS,
-    /// A running migration can be aborted, and the guest stays on its source.
-    ABORT,
-    /// A migration ends when its resource agent is killed at the timeout.
-    TIMEOUT,
-    /// The copy that a failed migration leaves on a host is removed, by the hypervisor or by Systole.
-    REMOVED_LEFTOVERS,
-    /// The definition follows when the running guest changes to another disk image.
-    FOLLOWED_DISKS,
-    /// TPM state and UEFI variables are kept on shared storage.
-    KEPT_STATE,
-    /// QEMU's guest agent can check a service, and set the clock after a migration.
-    GUEST_AGENT,
-    /// The guest's load is measured, so that it can be balanced.
-    LOAD,
-    /// `systole edit --from-guest` takes the devices of the running guest into the definition.
-    ADOPTED_DEVICES,
-    /// The resource agent runs the service check as a part of the migration, so that dependants wait for it.
-    CHECKED_ARRIVAL
+    TIMEOUT(
+            "a migration ends at its timeout",
+            "A migration that outlasts its timeout leaves the guest frozen, so keep the timeout of migrate_to generous."),
+    ABORT(
+            "a migration can be aborted",
+            "A migration can't be cancelled, and recoveries wait for it."),
+    PROGRESS("a migration shows its progress", "A migration shows no progress."),
+    /// QEMU throttles the guest, accepts a longer final pause, and estimates the end of the whole migration.
+    CONVERGENCE(
+            "the migration of a busy guest is helped to end",
+            "The final pause of a busy guest is not raised."),
+    MEASURED_PAUSE(
+            "the final pause of a migration is measured",
+            "The pause of a migration is not measured."),
+    /// By the hypervisor or by Systole.
+    REMOVED_LEFTOVERS(
+            "the leftover of a failed migration is removed",
+            "A failed migration may leave a domain on its target."),
+    CHANGED_DEVICES(
+            "disks that are attached or detached are reported",
+            "Changed devices are not reported."),
+    FOLLOWED_DISKS(
+            "the definition follows snapshots",
+            "The definition does not follow a change of disk image."),
+    ADOPTED_DEVICES("`edit --from-guest`", "`edit --from-guest` does not work."),
+    KEPT_STATE(
+            "TPM state and UEFI variables are kept on shared storage",
+            "TPM state and UEFI variables get no copy."),
+    GUEST_AGENT(
+            "QEMU's guest agent checks a service, and sets the clock",
+            "No guest agent checks a service or sets the clock."),
+    /// The resource agent runs the service check in `migrate_from`.
+    CHECKED_ARRIVAL(
+            "the service check is a part of the migration",
+            "After a migration, dependants don't wait for the service check."),
+    LOAD("the load is measured, and can be balanced", "The load is not measured.");
+
+    private final String feature;
+    private final String consequence;
+
+    GuestCapability(String feature, String consequence) {
+        this.feature = feature;
+        this.consequence = consequence;
+    }
+
+    /// Returns the row of the manual's table of features.
+    public String feature() {
+        return feature;
+    }
+
+    /// Returns what its absence means to an operator, as a sentence.
+    public String consequence() {
+        return consequence;
+    }
 }

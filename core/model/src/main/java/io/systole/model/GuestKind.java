@@ -1,33 +1,59 @@
 package io.systole.model;
 
 import static io.systole.model.GuestCapability.ABORT;
+import static io.systole.model.GuestCapability.ADOPTED_DEVICES;
+import static io.systole.model.GuestCapability.CHANGED_DEVICES;
+import static io.systole.model.GuestCapability.CHECKED_ARRIVAL;
+import static io.systole.model.GuestCapability.CONVERGENCE;
 import static io.systole.model.GuestCapability.FOLLOWED_DISKS;
+import static io.systole.model.GuestCapability.GUEST_AGENT;
+import static io.systole.model.GuestCapability.KEPT_STATE;
 import static io.systole.model.GuestCapability.LOAD;
 import static io.systole.model.GuestCapability.PROGRESS;
 import static io.systole.model.GuestCapability.REMOVED_LEFTOVERS;
 import static io.systole.model.GuestCapability.TIMEOUT;
 
-import static io.systole.model.GuestCapability.ADOPTED_DEVICES;
-import static io.systole.model.GuestCapability.CHECKED_ARRIVAL;
-import static io.systole.model.GuestCapability.GUEST_AGENT;
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The hypervisor of a VM, with the tool by which its resource agent reaches it. Ask for a [GuestCapability] rather than for
 /// the kind.
 public enum GuestKind {
-    QEMU("QEMU by libvirt", "VirtualDomain", new GuestTool.Virsh("virsh"), GuestCapability.values()),
-    XL("Xen by xl", "Xen", new GuestTool.Xl(), PROGRESS, ABORT, TIMEOUT, REMOVED_LEFTOVERS, LOAD) {
+    QEMU(
+            "QEMU by libvirt",
+            "VirtualDomain",
+            new GuestTool.Virsh("virsh"),
+            List.of(GuestCapability.values()),
+            List.of()),
+    XL(
+            "Xen by xl",
+            "Xen",
+            new GuestTool.Xl(),
+            List.of(TIMEOUT, ABORT, PROGRESS, REMOVED_LEFTOVERS, CHANGED_DEVICES, LOAD),
+            List.of(CONVERGENCE, KEPT_STATE)) {
         @Override
-        public Optional<String> domain(String resource, Map<String, String> parameters, String defined) {
-            return Stream.of(parameters.getOrDefault("name", ""), defined, resource).filter(it -> !it.isEmpty()).findFirst();
+        public Optional<String> domain(
+                String resource, Map<String, String> parameters, String defined) {
+            return Stream.of(parameters.getOrDefault("name", ""), defined, resource)
+                    .filter(it -> !it.isEmpty())
+                    .findFirst();
         }
     },
-    XEN_LIBVIRT("Xen by libvirt", "VirtualDomain", new GuestTool.Virsh("virsh"), FOLLOWED_DISKS, LOAD, ADOPTED_DEVICES, CHECKED_ARRIVAL),
+    XEN_LIBVIRT(
+            "Xen by libvirt",
+            "VirtualDomain",
+            new GuestTool.Virsh("virsh -c xen:///system"),
+            List.of(CHANGED_DEVICES, FOLLOWED_DISKS, ADOPTED_DEVICES, CHECKED_ARRIVAL, LOAD),
+            List.of(CONVERGENCE, KEPT_STATE)),
     /// Any other URI of libvirt: another driver, a user's session, or another host.
-    OTHER("another driver of libvirt", "VirtualDomain", new GuestTool.Virsh("virsh"), TIMEOUT, REMOVED_LEFTOVERS, GUEST_AGENT, ADOPTED_DEVICES, CHECKED_ARRIVAL);
+    OTHER(
+            "Another URI of libvirt",
+            "VirtualDomain",
+            new GuestTool.Virsh("virsh -c URI"),
+            List.of(TIMEOUT, REMOVED_LEFTOVERS, ADOPTED_DEVICES, GUEST_AGENT, CHECKED_ARRIVAL),
+            List.of());
 
     private final String label;
     private final String agent;
@@ -38,11 +64,21 @@ public enum GuestKind {
     @SuppressWarnings("ImmutableEnumChecker") // unmodifiable
     private final List<GuestCapability> capabilities;
 
-    GuestKind(String label, String agent, GuestTool tool, GuestCapability... capabilities) {
+    @SuppressWarnings("ImmutableEnumChecker") // unmodifiable
+    private final List<GuestCapability> needless;
+
+    /// @param needless what has no meaning here: Xen ends each migration after five rounds, and keeps no state files
+    GuestKind(
+            String label,
+            String agent,
+            GuestTool tool,
+            List<GuestCapability> capabilities,
+            List<GuestCapability> needless) {
         this.label = label;
         this.agent = agent;
         this.tool = tool;
-        this.capabilities = List.of(capabilities);
+        this.capabilities = capabilities;
+        this.needless = needless;
     }
 
     /// Returns empty unless the agent is `VirtualDomain` or `Xen`.
@@ -60,15 +96,18 @@ public enum GuestKind {
         return uri.matches("xen(\\+unix)?:///(system)?") ? XEN_LIBVIRT : OTHER;
     }
 
-    /// Returns the hypervisor that starts a guest at boot because of this file.
-    public static GuestKind ofAutostart(String file) {
-        return file.startsWith("/etc/xen/") ? XL : QEMU;
+    /// Returns the hypervisor that starts a guest at boot because of this file, or has saved a guest to it. libvirt's default is
+    /// taken for any other path.
+    public static GuestKind ofFile(String file) {
+        if (file.matches("(?s)/(etc|var/lib)/xen/.*")) return XL;
+        return file.startsWith("/etc/libvirt/libxl/") ? XEN_LIBVIRT : QEMU;
     }
 
     /// Returns the domain that the resource agent looks for; empty if it looks for none.
     ///
     /// @param defined the name that the agent reads in the definition; empty if it finds none, or the file is missing
-    public Optional<String> domain(String resource, Map<String, String> parameters, String defined) {
+    public Optional<String> domain(
+            String resource, Map<String, String> parameters, String defined) {
         return Optional.of(defined).filter(it -> !it.isEmpty());
     }
 
@@ -83,6 +122,15 @@ public enum GuestKind {
 
     public boolean has(GuestCapability capability) {
         return capabilities.contains(capability);
+    }
+
+    /// Returns whether the capability has a meaning under this hypervisor.
+    public boolean needs(GuestCapability capability) {
+        return !needless.contains(capability);
+    }
+
+    public boolean lacks(GuestCapability capability) {
+        return needs(capability) && !has(capability);
     }
 
     /// Returns the name that the manual uses.

@@ -1,9 +1,9 @@
 package io.systole.simulated;
 
-import io.systole.model.GuestCapability;
-import io.systole.model.GuestKind;
 import io.systole.control.workflow.ServiceCheck;
 import io.systole.model.AgentName;
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -35,7 +35,8 @@ public record AgentCall(
         Optional<NodeName> partner,
         String options,
         Duration timeout,
-        boolean hasScript, Optional<GuestKind> kind,
+        boolean hasScript,
+        Optional<GuestKind> kind,
         boolean waitsInBackground) {
     private static final int DEFAULT_TIMEOUT = 20_000;
 
@@ -45,7 +46,7 @@ public record AgentCall(
         var resource = step.resource().orElseThrow();
         var agent = new AgentName(resource.standard(), resource.provider(), resource.type());
         Optional<GuestKind> kind = GuestKind.of(agent, step.attributes());
- return new AgentCall(
+        return new AgentCall(
                 resource.id(),
                 agent.guest(step.attributes()).orElse(""),
                 isValid(step),
@@ -59,7 +60,9 @@ public record AgentCall(
                                 .map(text -> LenientParser.atLeast(text, 1))
                                 .orElse(DEFAULT_TIMEOUT)),
                 ServiceCheck.scripts(step.attributes()).contains(ServiceCheck.SCRIPT)
-                        && !(lacks(kind, GuestCapability.CHECKED_ARRIVAL) && step.operation().equals(Task.MIGRATE_FROM)), kind,
+                        && !(lacks(kind, GuestCapability.CHECKED_ARRIVAL)
+                                && step.operation().equals(Task.MIGRATE_FROM)),
+                kind,
                 step.meta(ServiceWait.META.replace('-', '_')).isPresent());
     }
 
@@ -71,6 +74,11 @@ public record AgentCall(
 
     private static boolean lacks(Optional<GuestKind> kind, GuestCapability capability) {
         return kind.filter(it -> !it.has(capability)).isPresent();
+    }
+
+    /// Whether the guest's hypervisor is known, and does not have the capability.
+    public boolean lacks(GuestCapability capability) {
+        return lacks(kind, capability);
     }
 
     public boolean is(Task task) {

@@ -8,6 +8,7 @@ import io.systole.control.migration.Hypervisor;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.VmFinding;
 import io.systole.model.ExitCode;
+import io.systole.model.GuestCapability;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
@@ -302,7 +303,7 @@ final class SimulatedAgents {
         if (outlivesAgent) {
             orphans.adopt(call, host, due);
             orphans.notice();
-        } else undo(call);
+        } else if (!call.lacks(GuestCapability.TIMEOUT)) undo(call);
     }
 
     /// Removes the paused domain that an unfinished migration leaves.

@@ -315,7 +315,7 @@ public final class SimulatedCluster implements Cluster {
         for (SimulatedHost host : hosts.values())
             for (SimulatedHost.Call call : host.calls())
                 if (call.call().action().equals(Task.MIGRATE_TO))
-                    progress.put(call.call().resource(), call.progress(now()));
+                    call.progress(now()).ifPresent(it -> progress.put(call.call().resource(), it));
         return progress;
     }
 

@@ -3,6 +3,7 @@ package io.systole.simulated;
 import io.systole.control.report.MigrationProgress;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
+import io.systole.model.GuestCapability;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulator.AgentResult;
@@ -29,11 +30,18 @@ public final class SimulatedHost {
             return Math.clamp(Duration.between(began, now).toMillis() * 100 / whole, 0, 100);
         }
 
-        MigrationProgress progress(Instant now) {
-            return new MigrationProgress(
-                    percent(now) / 100.0,
-                    OptionalLong.empty(),
-                    OptionalLong.of(Math.max(0, Duration.between(now, due).toSeconds())));
+        /// Returns what the hypervisor reports of a migration. `xl` only counts bytes, so `due` is the end of its first round.
+        public Optional<MigrationProgress> progress(Instant now) {
+            if (call.lacks(GuestCapability.PROGRESS)) return Optional.empty();
+            var left = OptionalLong.of(Math.max(0, Duration.between(now, due).toSeconds()));
+            return Optional.of(
+                    call.lacks(GuestCapability.CONVERGENCE)
+                            ? new MigrationProgress(
+                                    Math.min(percent(now), 99) / 100.0,
+                                    OptionalLong.of(SimulatedHypervisor.RATE * 1000),
+                                    now.isBefore(due) ? left : OptionalLong.empty())
+                            : new MigrationProgress(
+                                    percent(now) / 100.0, OptionalLong.empty(), left));
         }
     }
 
@@ -165,11 +173,16 @@ public final class SimulatedHost {
         Optional<Fault> fault = faults.of(call, name).or(() -> agents.hang(call));
         Duration length = agents.duration(call, name);
         if (fault.orElse(null) instanceof Fault.Slow(var delay)) length = length.plus(delay);
+        var running = new Call(call, began, began.plus(length));
+        boolean isBusy = fault.orElse(null) instanceof Fault.Busy;
+        // Xen pauses a busy guest after five rounds.
+        boolean hasLastRound =
+                call.kind().filter(it -> !it.needs(GuestCapability.CONVERGENCE)).isPresent();
+        if (isBusy && hasLastRound) length = length.multipliedBy(2);
         boolean isKilled =
                 fault.orElse(null) instanceof Fault.Hangs
-                        || fault.orElse(null) instanceof Fault.Busy
+                        || (isBusy && !hasLastRound)
                         || length.compareTo(call.timeout()) > 0;
-        var running = new Call(call, began, began.plus(length));
         calls.add(running);
         agents.begin(call, name());
         stopMonitors(call);

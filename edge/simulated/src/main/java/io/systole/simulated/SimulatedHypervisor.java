@@ -2,6 +2,7 @@ package io.systole.simulated;
 
 import io.systole.control.migration.Hypervisor;
 import io.systole.control.report.MigrationProgress;
+import io.systole.model.GuestCapability;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +29,7 @@ record SimulatedHypervisor(
     private static final Duration CALM_PAUSE = Duration.ofMillis(80);
 
     /// The transfer rate in bytes per millisecond.
-    private static final long RATE = 100_000;
+    static final long RATE = 100_000;
 
     private static final long ROUND_MILLIS = 5000;
 
@@ -45,20 +46,23 @@ record SimulatedHypervisor(
     @Override
     public Job job(Guest guest) {
         return copying(guest)
-                .<Job>map(this::job)
+                .map(this::job)
                 .orElseGet(() ->
                         agents.isThere(guest.resource(), host.name())
                                 ? new Idle()
                                 : new Unknown("the domain is not running", true));
     }
 
-    private Copying job(SimulatedHost.Call call) {
+    private Job job(SimulatedHost.Call call) {
+        MigrationProgress progress = call.progress(time.now()).orElse(null);
+        if (progress == null) return new Idle();
+        if (call.call().lacks(GuestCapability.CONVERGENCE))
+            return new Copying(progress, 0, 0, Duration.ZERO);
         long whole = Duration.between(call.began(), call.due()).toMillis();
         long elapsed = Duration.between(call.began(), time.now()).toMillis();
         long afterFirstPass = elapsed - whole * 2 / 3;
         long backlog = Math.max(neededPause(call).toMillis(), (whole - elapsed) * 2 / 3);
         long passes = Math.max(0, elapsed - whole) / Math.max(1, backlog);
-        MigrationProgress progress = call.progress(time.now());
         return new Copying(
                 new MigrationProgress(
                         progress.share(),
@@ -99,6 +103,8 @@ record SimulatedHypervisor(
 
     @Override
     public Optional<Duration> lastPause(Guest guest) {
+        if (guest.definition().isPresent() && !guest.kind().has(GuestCapability.MEASURED_PAUSE))
+            return Optional.empty();
         return Optional.of(Objects.requireNonNullElse(pauses.remove(guest.resource()), CALM_PAUSE));
     }
 

@@ -378,6 +378,40 @@ class SupervisedMigrationTest {
         assertReported("(set migration-max-pause=5s, or raise migration_speed)");
     }
 
+    // ---- Xen by xl.
+
+    @Test
+    void xlEndsTheMigrationOfABusyGuestByItself() {
+        cluster = cluster(DOCUMENT.replace("VirtualDomain", "Xen"), true);
+        firstAttempts.add(new Fault.Busy(Duration.ofSeconds(5)));
+        migrate();
+        while (cluster.migrations().get("big").left().isPresent()) pass(1);
+        pass(5);
+        var progress = cluster.migrations().get("big");
+        assertEquals(0.99, progress.share());
+        assertTrue(progress.rate().isPresent() && progress.round().isEmpty(), progress::toString);
+        assertArrivesIn(1);
+    }
+
+    @Test
+    void theEndOfTheFirstRoundOfXlIsNotTheEndOfItsMigration() {
+        // The first round ends 5 s before the timeout. An xl that is killed may leave the guest
+        // suspended.
+        cluster = cluster(DOCUMENT.replace("VirtualDomain", "Xen"), true);
+        firstAttempts.add(FAILS);
+        cluster.change(
+                cluster.document(),
+                MigrationRule.begin(cluster.document(), "big", N2, cluster.now()));
+        pass(5);
+        long usual = cluster.migrations().get("big").left().orElseThrow() + 5;
+        attempts.clear();
+        cluster = cluster(DOCUMENT.replace("VirtualDomain", "Xen"), true);
+        firstAttempts.add(new Fault.Slow(Duration.ofSeconds(1195 - usual)));
+        migrate();
+        pass(1176);
+        assertReported("big could not migrate from n1 to n2");
+    }
+
     // ---- The cluster.
 
     private SimulatedCluster cluster(String document, boolean hasDaemons) {

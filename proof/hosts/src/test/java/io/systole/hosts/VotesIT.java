@@ -30,7 +30,7 @@ class VotesIT {
             Host xen3 = cluster.host("xen3");
             var systole = CommandLine.on(xen1);
             var watch = cluster.watch();
-            type(systole, "doctor", 0, "Protected: all VMs run");
+            type(systole, "doctor", 0, "all VMs run, and the cluster can lose any one host");
             type(systole, "drain xen3", 0, "xen3 is empty. Shut it down");
             type(systole, "drain xen2", 13, "xen2 is empty, but must stay on for the quorum.");
             xen3.run("kill $(pidof pacemakerd); while pidof pacemakerd; do sleep 0.2; done");

@@ -138,7 +138,7 @@ final class Tables {
                             execution  | quorum edit report view workflow . text history status request plan
                             comparison |
                             review     | edit view history
-                            diagnosis  | quorum edit report view workflow . text migration load status
+                            diagnosis  | quorum definition edit report view workflow . text migration load status
                             balance    | edit report view workflow text load status request
                             output     | edit report view . text load status why execution
                             """),

@@ -40,7 +40,12 @@ final class SimulatedState {
                 switch (call.call().action()) {
                     case Task.MIGRATE_TO -> {
                         return new VmRow(
-                                name, place, State.MIGRATING, call.call().partner(), share);
+                                name,
+                                place,
+                                State.MIGRATING,
+                                call.call().partner(),
+                                call.progress(dev.now())
+                                        .map(it -> (int) Math.round(it.share() * 100)));
                     }
                     case Task.MIGRATE_FROM -> {
                         Optional<NodeName> target = Optional.of(host.name());

@@ -1,6 +1,5 @@
 package io.systole.cli.vm;
 
-import io.systole.model.GuestCapability;
 import io.systole.cib.document.Element;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
@@ -15,6 +14,7 @@ import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.edit.EditedDefinitions;
 import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.model.GuestCapability;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,6 +12,7 @@ import io.systole.control.definition.StateFormat;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.DefinitionNotes.PendingEdit;
 import io.systole.control.history.FollowedDisks;
+import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.report.VmFinding;
 import io.systole.control.request.EditVm;
 import java.util.ArrayList;
@@ -203,10 +204,21 @@ final class DefinitionEdit {
                 remarks);
     }
 
+    private String agentsDomain(Definition definition) {
+        Guest guest = vm.guest();
+        return guest.kind()
+                .domain(vm.id(), guest.parameters(), Definition.domainName(definition.text()))
+                .orElse("");
+    }
+
     /// Refuses a change of the domain's name or UUID. The resource agents find a guest by the name in the file. After a renaming
     /// they would start a second guest on the same disks.
     private void checkIdentity(Definition definition) {
         if (former.isPresent() && former.get().name().equals(definition.name())) {
+            if (!agentsDomain(former.get()).equals(agentsDomain(definition)))
+                throw DefinitionLoader.invalid(
+                        "The agent would look for the domain '%s' instead of '%s', because it reads the whole line with the name. Leave that line as it was."
+                                .formatted(agentsDomain(definition), agentsDomain(former.get())));
             if (former.get().uuid().isEmpty()
                     || former.get().uuid().equalsIgnoreCase(definition.uuid())) return;
             throw DefinitionLoader.invalid(

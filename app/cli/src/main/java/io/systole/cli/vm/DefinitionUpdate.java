@@ -65,7 +65,7 @@ final class DefinitionUpdate {
             Optional<Definition> former,
             String origin,
             boolean acceptsOutdated) {
-        Optional<String> unmanageable = VmResources.whyNotManageable(cluster, vm.guest());
+        Optional<String> unmanageable = VmResources.whyNotManageable(vm.guest());
         if (unmanageable.isPresent()) {
             remarks.add(
                     "Warning: the definition of %s does not follow its disks, because %s."

@@ -13,9 +13,12 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.text.NameLookup;
+import io.systole.model.GuestKind;
+import io.systole.model.GuestTool;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +39,9 @@ final class DomainInventory {
     private final List<DomainFact> listed = new ArrayList<>();
     private final Map<NodeName, Map<Call, Reply>> texts;
 
+    /// The names that the agents read in the cluster's definitions, by file.
+    private final Map<String, List<String>> named = new HashMap<>();
+
     /// @param wanted the domains whose definitions are fetched
     DomainInventory(TargetHosts hosts, List<String> wanted) {
         this.hosts = hosts;
@@ -46,6 +52,9 @@ final class DomainInventory {
                         .collect(Collectors.joining());
         hosts.survey(new Call(Verb.LIST, "", files))
                 .forEach((host, reply) -> listed.addAll(DomainFact.parse(host, reply.text())));
+        for (DomainFact it : listed)
+            if (it.fact() == Fact.NAMED)
+                named.computeIfAbsent(it.file(), _ -> new ArrayList<>()).add(it.domain());
         List<DomainFact> facts =
                 wanted.stream()
                         .flatMap(it -> about(it, Fact.DEFINED, Fact.RUNNING, Fact.XEN_FILE))
@@ -72,12 +81,16 @@ final class DomainInventory {
 
     /// Returns the resource that already manages the domain.
     Optional<String> owner(String domain) {
-        List<String> files = about(domain, Fact.NAMED).map(DomainFact::file).toList();
         return configured.stream()
-                .filter(it ->
-                        it.kind().domain("", it.parameters(), files.contains(it.definition().orElse("")) ? domain : "").filter(domain::equals).isPresent())
+                .filter(it -> domainsOf(it).anyMatch(domain::equals))
                 .map(Guest::resource)
                 .findFirst();
+    }
+
+    /// Returns the domains that the VM's agent looks for: the hosts' copies of its definition may differ.
+    private Stream<String> domainsOf(Guest vm) {
+        return named.getOrDefault(vm.definition().orElse(""), List.of("")).stream()
+                .flatMap(it -> vm.kind().domain(vm.resource(), vm.parameters(), it).stream());
     }
 
     /// Returns the resource that uses this file as its definition.
@@ -109,11 +122,19 @@ final class DomainInventory {
         about(domain, Fact.SAVED)
                 .findFirst()
                 .ifPresent(it -> {
-                    throw refusal(
-                            "%1$s is suspended to disk on %2$s, and the cluster would boot it without that state. Resume it there: virsh start %1$s"
-                                    .formatted(domain, it.host()));
+                    throw refusal(savedImage(it, !running.isEmpty()));
                 });
         return running.stream().findFirst();
+    }
+
+    private static String savedImage(DomainFact saved, boolean isRunning) {
+        GuestTool tool = GuestKind.ofFile(saved.file()).tool();
+        if (isRunning)
+            return "%s runs, but was also suspended to disk on %s. Resuming that image would damage its disks. Discard it there: %s"
+                    .formatted(
+                            saved.domain(), saved.host(), tool.discardSavedImage(saved.domain()));
+        return "%s is suspended to disk on %s, and the cluster would boot it without that state. Resume it there: %s"
+                .formatted(saved.domain(), saved.host(), tool.restoreSavedImage(saved.domain()));
     }
 
     /// @throws Failure if the guest was not found running, and a host has not answered
@@ -136,10 +157,11 @@ final class DomainInventory {
     Found find(String domain) {
         Optional<NodeName> running = host(domain);
         Kind kind = kindOf(domain);
-List<DomainFact> all = about(domain, kind.listedAs).toList();
+        List<DomainFact> all = about(domain, kind.listedAs).toList();
         List<DomainFact> there =
                 all.stream().filter(it -> running.equals(Optional.of(it.host()))).toList();
-        List<Found> found = (there.isEmpty() ? all : there).stream().map(it -> read(kind, it)).toList();
+        List<Found> found =
+                (there.isEmpty() ? all : there).stream().map(it -> read(kind, it)).toList();
         if (found.isEmpty())
             throw running.map(it ->
                             new Failure(
@@ -159,7 +181,8 @@ List<DomainFact> all = about(domain, kind.listedAs).toList();
     private Found read(Kind kind, DomainFact it) {
         boolean isFile = !it.file().isEmpty();
         String origin = "%s on %s".formatted(isFile ? it.file() : "libvirt", it.host());
-        return new Found(DefinitionLoader.parse(kind, text(it), isFile ? it.file() : origin),
+        return new Found(
+                DefinitionLoader.parse(kind, text(it), isFile ? it.file() : origin),
                 it.host(),
                 it.file(),
                 origin);

@@ -21,6 +21,7 @@ import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.request.Request;
 import io.systole.control.request.SyncDefinitions;
 import io.systole.control.vm.VmResources;
+import io.systole.model.GuestCapability;
 import io.systole.model.NodeName;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,14 +101,17 @@ final class EditCommand extends ClusterCommand {
             return sync(hosts, vms, copies(hosts, vms));
         ConfiguredVm vm = vms.getFirst();
         if (sync.isGiven()) return distributeNamedCopy(hosts, vm, copies(hosts, vms));
-        boolean isOverwritten = VmResources.isOverwritten(hosts.cluster.snapshot(), vm.guest());
+        Optional<String> overwriting = VmResources.overwritingParameter(vm.guest());
         // The resource agent has saved the guest's XML on this host.
-        if (isOverwritten && fromGuest.isGiven()) return sync(hosts, vms, copies(hosts, vms));
-        if (isOverwritten)
+        if (overwriting.isPresent()
+                && fromGuest.isGiven()
+                && vm.guest().kind().has(GuestCapability.ADOPTED_DEVICES))
+            return sync(hosts, vms, copies(hosts, vms));
+        if (overwriting.isPresent())
             throw new Failure(
                     ExitCodes.BLOCKED,
-                    "The agent of %s overwrites its definition (save_config_on_stop or sync_config_on_stop). Remove that parameter, or change the guest with virsh."
-                            .formatted(vm.id()));
+                    "The agent of %s overwrites its definition (%s). Remove that parameter first."
+                            .formatted(vm.id(), overwriting.get()));
         if (fromGuest.isGiven()) return adopt(hosts, vm, copies(hosts, vms));
         return file.given().isPresent()
                 ? replace(hosts, vm, file.given().get(), copies(hosts, vms))

@@ -1,6 +1,5 @@
 package io.systole.cli.vm;
 
-import io.systole.model.GuestCapability;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.definition.Definition;
@@ -11,6 +10,7 @@ import io.systole.control.definition.HostUse;
 import io.systole.control.definition.StateCopy;
 import io.systole.control.report.VmFinding;
 import io.systole.control.vm.StorageResources;
+import io.systole.model.GuestCapability;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.nio.file.Path;

@@ -15,8 +15,11 @@ import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.request.AddVms;
 import io.systole.control.vm.NewVm;
 import io.systole.control.vm.VmResources;
+import io.systole.model.GuestKind;
+import io.systole.model.GuestLimits;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -140,7 +143,7 @@ final class VmImporter {
             throw usage(
                     "The resource agents can't handle the path '%s'. Choose another with --directory."
                             .formatted(path));
-        if (path.matches("/etc/(libvirt/qemu|xen/auto)/.*"))
+        if (path.matches(Definition.HYPERVISOR_FILES))
             throw usage(
                     "%s belongs to the hypervisor. Choose another place with --directory."
                             .formatted(path));
@@ -235,6 +238,10 @@ final class VmImporter {
                 candidates.stream()
                         .map(it -> plan(it, path(it, storage), storage, takeover, copies))
                         .toList();
+        var kinds = new HashMap<String, GuestKind>();
+        vms.forEach(it -> kinds.put(it.id(), it.definition().guestKind()));
+        for (GuestLimits it : GuestLimits.of(ids, id -> Optional.ofNullable(kinds.get(id))))
+            remarks.add(it.sentence() + " " + it.consequences());
         remarks.addAll(0, takeover.remarks());
         remarks.addAll(0, copies.remarks());
         var histories = new HistoryEraser(hosts.cluster, REPEAT);

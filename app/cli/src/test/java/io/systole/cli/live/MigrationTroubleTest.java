@@ -1,6 +1,7 @@
 package io.systole.cli.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.Output;
 import io.systole.control.edit.ResourceSettings;
@@ -108,6 +109,21 @@ class MigrationTroubleTest extends TextbookCommands {
         expect("drain kvm1 --timeout 30m", 0, "kvm1 is not empty yet", "kvm1 is empty");
         assertReportedOnce(COPYING);
         assertNotReported("what is wrong");
+    }
+
+    @Test
+    void afterATimeoutOfXenByLibvirtNeitherCopyIsStopped() {
+        change(it -> ResourceSettings.withParameter(it, "web", "hypervisor", "xen:///system"));
+        pass(120);
+        long stops = cluster.running().counters("web", cluster.now()).stops();
+        slowDown(300);
+        expect("drain kvm1 --timeout 20m", 12, COPYING, "xl unpause DOMAIN");
+        pass(900);
+        expect("status", 0, "At risk: web is in doubt");
+        assertNotReported("domjobabort");
+        assertEquals(stops, cluster.running().counters("web", cluster.now()).stops());
+        assertTrue(
+                cluster.running().isThere("web", KVM1) && cluster.running().isThere("web", KVM3));
     }
 
     @Test

@@ -3,13 +3,12 @@ package io.systole.control.definition;
 import io.systole.control.definition.DomainHosts.Verb;
 import io.systole.model.AgentName;
 import io.systole.model.GuestKind;
-import java.util.stream.Stream;
-import java.util.Map;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The parsed definition of a VM: a libvirt domain XML or a file for `xl create`, with the facts that the cluster needs.
 ///
@@ -34,13 +33,22 @@ public record Definition(
         boolean isTpmKept)
         implements ParseResult {
 
-    private static final Pattern NAME =
-            Pattern.compile(
-                    "(?m)<name>(.*)</name>\\h*$|^\\h*name\\h*=\\h*[\"']([^\"'%\\n]*)[\"']\\h*(?:[#;].*)?$");
+    private static final Pattern XML_NAME = Pattern.compile("(?m)<name>(.*)</name>\\h*$");
+
+    /// The files that libvirt writes and deletes by itself.
+    public static final String LIBVIRT_FILES = "/etc/libvirt/(qemu|libxl)/.*";
+
+    /// Those, and the files by which `xendomains` starts guests.
+    public static final String HYPERVISOR_FILES = LIBVIRT_FILES + "|/etc/xen/auto/.*";
 
     /// The format of a definition, with the resource agent that reads it.
     public enum Kind {
-        LIBVIRT("VirtualDomain", "config", "/etc/libvirt/cluster", ".xml", DomainFact.Fact.DEFINED) {
+        LIBVIRT(
+                "VirtualDomain",
+                "config",
+                "/etc/libvirt/cluster",
+                ".xml",
+                DomainFact.Fact.DEFINED) {
             @Override
             ParseResult parse(String text) {
                 return DomainXml.parse(text, true);
@@ -66,6 +74,11 @@ public record Definition(
             ParseResult parse(String text) {
                 return XenConfig.parse(text);
             }
+
+            @Override
+            public String switchOf(String bridge) {
+                return bridge.replaceFirst("[.:].*", "");
+            }
         };
 
         public final String agent;
@@ -79,12 +92,17 @@ public record Definition(
         /// How a host lists a definition of this kind.
         public final DomainFact.Fact listedAs;
 
-        Kind(String agent, String parameter, String usualDirectory, String extension, DomainFact.Fact listedAs) {
+        Kind(
+                String agent,
+                String parameter,
+                String usualDirectory,
+                String extension,
+                DomainFact.Fact listedAs) {
             this.agent = agent;
             this.parameter = parameter;
             this.usualDirectory = usualDirectory;
             this.extension = extension;
-this.listedAs = listedAs;
+            this.listedAs = listedAs;
         }
 
         public static Kind of(String text) {
@@ -92,7 +110,10 @@ this.listedAs = listedAs;
         }
 
         public static Kind of(GuestKind guest) {
-            return Stream.of(values()).filter(it -> it.agent.equals(guest.agent())).findFirst().orElseThrow();
+            return Stream.of(values())
+                    .filter(it -> it.agent.equals(guest.agent()))
+                    .findFirst()
+                    .orElseThrow();
         }
 
         abstract ParseResult parse(String text);
@@ -105,6 +126,11 @@ this.listedAs = listedAs;
         /// Returns the utilization attributes that the agent sets by itself, unless it is told not to.
         public List<String> autosetUtilization() {
             return List.of();
+        }
+
+        /// Returns the bridge of Open vSwitch that a bridge's name may stand for. Xen takes `br0.100` for VLAN 100 on `br0`.
+        public String switchOf(String bridge) {
+            return bridge;
         }
 
         /// Returns what the hypervisor can do with such a definition: validate it, and remove its own one.
@@ -120,7 +146,8 @@ this.listedAs = listedAs;
 
     /// Returns the hypervisor that the definition is written for.
     public GuestKind guestKind() {
-        return GuestKind.of(new AgentName("ocf", "heartbeat", kind.agent), parameters).orElseThrow();
+        return GuestKind.of(new AgentName("ocf", "heartbeat", kind.agent), parameters)
+                .orElseThrow();
     }
 
     /// Returns the files with the TPM state and the UEFI variables.
@@ -135,8 +162,13 @@ this.listedAs = listedAs;
     /// Returns the domain's name as the resource agents read it, even from an invalid file. Empty if the agents would find no
     /// name.
     public static String domainName(String text) {
-        Matcher name = NAME.matcher(text);
-        return name.find() ? Objects.requireNonNullElse(name.group(1), name.group(2)) : "";
+        Matcher name = XML_NAME.matcher(text);
+        return name.find() ? name.group(1) : XenConfig.nameForAgent(text);
+    }
+
+    /// Returns the name of the domain that `xl` or `xendomains` starts from this file. The agent may read another.
+    public static String xlName(String text) {
+        return XenConfig.name(text);
     }
 
     public static ParseResult parse(Kind kind, String text) {

@@ -15,7 +15,7 @@ public record DomainFact(NodeName host, Fact fact, String domain, String file) {
         /// libvirt has the domain, whether it runs or not.
         DEFINED,
         RUNNING,
-        /// libvirt has a managed save image.
+        /// libvirt has a managed save image, or `xendomains` has saved the guest to a file.
         SAVED,
         SNAPSHOTS,
         AUTOSTART,
@@ -33,17 +33,15 @@ public record DomainFact(NodeName host, Fact fact, String domain, String file) {
                 .flatMap(words ->
                         Stream.of(Fact.values())
                                 .filter(it -> it.name().equals(words[0]))
-                                .map(it -> new DomainFact(host, it, domain(words), words[2])))
+                                .map(it -> new DomainFact(host, it, domain(it, words), words[2])))
                 .filter(it -> !it.domain().isEmpty())
                 .toList();
     }
 
-    /// Returns the domain name of a line. A line about a file has no name, so the name is read from the file's content in that
-    /// line.
-    private static String domain(String[] words) {
-        return words[2].isEmpty()
-                ? words[1]
-                : Definition.domainName(
-                        new String(Base64.getMimeDecoder().decode(words[3]), UTF_8));
+    /// Returns the domain name of a line. A line with the content of a file has no name, so the name is read from that content.
+    private static String domain(Fact fact, String[] words) {
+        if (!words[1].isEmpty()) return words[1];
+        String text = new String(Base64.getMimeDecoder().decode(words[3]), UTF_8);
+        return fact == Fact.NAMED ? Definition.domainName(text) : Definition.xlName(text);
     }
 }

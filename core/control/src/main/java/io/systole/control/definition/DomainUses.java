@@ -20,6 +20,7 @@ final class DomainUses {
         this.uuid = uuid;
         domain.children("devices").flatMap(it -> it.children().stream()).forEach(this::device);
         domain.children("os").forEach(os -> boot(os, name, domain.child("bootloader").isPresent()));
+        if (!DomainXml.mayHaveState(domain)) uses.removeIf(HostUse::isState);
         processor(domain);
         if (domain.child("launchSecurity").isPresent())
             obstacle(Kind.SETTING, "encrypted memory (<launchSecurity>)");

@@ -1,14 +1,14 @@
 package io.systole.control.definition;
 
-import io.systole.model.GuestCapability;
-import io.systole.model.GuestKind;
-import java.util.Map;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.definition.ParseResult.Invalid;
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -85,10 +85,13 @@ final class DomainXml {
                 .replaceFirst("^(\\w{8})(\\w{4})(\\w{4})(\\w{4})(\\w{12})$", "$1-$2-$3-$4-$5");
     }
 
-    
+    /// Returns whether the domain's hypervisor keeps TPM state and UEFI variables in files.
+    static boolean mayHaveState(Element domain) {
+        return GuestKind.ofLibvirt(hypervisor(domain)).needs(GuestCapability.KEPT_STATE);
+    }
 
     private static String hypervisor(Element domain) {
- String type = domain.attribute("type", "");
+        String type = domain.attribute("type", "");
         return (type.matches("|kvm") ? "qemu" : type) + ":///system";
     }
 

@@ -29,9 +29,9 @@ public record StateCopy(String directory, boolean includesNvram, String uuid) {
     }
 
     static Optional<StateCopy> in(Element domain) {
-        // The hook is for QEMU, and a guest of Xen has no such files.
+
         return find(domain)
-                .filter(_ -> !domain.attribute("type", "").equals("xen"))
+                .filter(_ -> DomainXml.mayHaveState(domain))
                 .map(it ->
                         new StateCopy(
                                 it.attribute("directory", ""),

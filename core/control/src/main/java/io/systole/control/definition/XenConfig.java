@@ -3,14 +3,18 @@ package io.systole.control.definition;
 import io.systole.control.definition.HostUse.Role;
 import io.systole.control.definition.ParseResult.Invalid;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Parses a file for `xl create` into a [Definition]. Its settings are strings, numbers or lists, as in xl.cfg(5).
 final class XenConfig {
@@ -41,7 +45,9 @@ final class XenConfig {
             Pattern.compile(
                     "(?:^|,)\\s*(?:vdev=|ioemu:)?((?:xvd|hd|sd)[a-z]{1,2}\\d*)\\s*(?:[,:]|$)");
 
-    private static final Pattern BRIDGE = Pattern.compile("(?:^|,)\\s*bridge\\s*=\\s*([\\w-]+)");
+    private static final Pattern BRIDGE = Pattern.compile("(?:^|,)\\s*bridge\\s*=\\s*([\\w.:-]+)");
+    private static final Pattern NAME =
+            Pattern.compile("(?m)^\\h*name\\h*=\\h*[\"']([^\"'%\\n]*)[\"']\\h*(?:[#;].*)?$");
 
     private static final List<String> HOST_DEVICES =
             List.of("pci", "usbdev", "dtdev", "irqs", "iomem", "ioports", "vtpm");
@@ -70,7 +76,8 @@ final class XenConfig {
                 Definition.Kind.XEN,
                 text,
                 first(settings, "name", ""),
-                first(settings, "uuid", ""), Map.of("name", first(settings, "name", "")),
+                first(settings, "uuid", ""),
+                parameters(settings),
                 Long.parseLong(memory),
                 Integer.parseInt(cpus),
                 uses(settings),
@@ -80,6 +87,31 @@ final class XenConfig {
                         .toList(),
                 Optional.empty(),
                 true);
+    }
+
+    /// Returns the name under which `xl create` starts the guest, even from an invalid file; empty if there is none.
+    static String name(String text) {
+        Matcher name = NAME.matcher(text);
+        return name.find() ? name.group(1) : "";
+    }
+
+    /// Returns the name as the agent `Xen` reads it: the rest of its line, unless that has a space, as before a comment.
+    static String nameForAgent(String text) {
+        String name =
+                Stream.of(text.split("\n", -1))
+                        .filter(it -> it.matches("(?s)[ \t]*name([= \t].*)?"))
+                        .map(it -> it.replaceFirst("(?s).*=\\s*", "").replaceAll("[\\[\\]\"']", ""))
+                        .collect(Collectors.joining(" "));
+        return name.matches("[^%\\s]*") ? name : "";
+    }
+
+    /// Without PV drivers an HVM guest ignores `xl shutdown`, and the agent would destroy it.
+    private static Map<String, String> parameters(Map<String, List<String>> settings) {
+        var parameters = new TreeMap<>(Map.of("name", first(settings, "name", "")));
+        boolean isHvm = first(settings, "type", first(settings, "builder", "")).equals("hvm");
+        if (isHvm && !first(settings, "acpi", "1").equals("0"))
+            parameters.put("shutdown_acpi", "true");
+        return Collections.unmodifiableMap(parameters);
     }
 
     /// Names a remote disk by its device and its script or protocol. The rest of its specification may hold a password.

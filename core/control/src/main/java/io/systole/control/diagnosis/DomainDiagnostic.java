@@ -44,10 +44,6 @@ final class DomainDiagnostic {
 
     private static Finding.Severity severity(VmFinding.Kind kind) {
         if (kind.isDanger()) return Finding.Severity.DANGER;
-        return kind == VmFinding.Kind.UNMANAGED
-                        || kind == VmFinding.Kind.DISK_JOB
-                        || kind == VmFinding.Kind.NOT_CHECKED
-                ? Finding.Severity.ADVICE
-                : Finding.Severity.WARNING;
+        return kind.isAdvice() ? Finding.Severity.ADVICE : Finding.Severity.WARNING;
     }
 }

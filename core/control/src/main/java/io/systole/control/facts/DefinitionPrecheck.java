@@ -8,13 +8,16 @@ import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MigrationProblem.Kind;
 import io.systole.control.report.MissedPrecheck;
+import io.systole.control.report.VmFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Checks whether a host has the files and bridges that a VM's definition needs. It parses the text once, and can be run
 /// repeatedly.
 public final class DefinitionPrecheck {
+    private final Definition.Kind kind;
     private final ParseResult parsed;
     private final String checksum;
     private final String domain;
@@ -22,6 +25,7 @@ public final class DefinitionPrecheck {
     public DefinitionPrecheck(Definition.Kind kind, String text) {
         // Another encoding of a comment or a title does not keep a guest from running.
         this.parsed = Definition.parse(kind, text.replace('\uFFFD', '?'));
+        this.kind = kind;
         this.checksum = DefinitionChecksum.of(text);
         this.domain = Definition.domainName(text);
     }
@@ -63,9 +67,38 @@ public final class DefinitionPrecheck {
                     && !host.exists(use.source()))
                 results.add(new PrecheckResult.Lacks(id, Kind.FILE_MISSING, use.source()));
             if (use.role() == HostUse.Role.BRIDGE)
-                bridge(id, use.source(), host).ifPresent(results::add);
+                bridge(id, bridgeName(use.source(), host), host).ifPresent(results::add);
         }
+        definition().flatMap(it -> missingParameter(vm, it)).ifPresent(results::add);
         return results;
+    }
+
+    private static Optional<PrecheckResult> missingParameter(Guest vm, Definition definition) {
+        Predicate<String> isMissing =
+                name ->
+                        definition.parameters().containsKey(name)
+                                && vm.parameters().getOrDefault(name, "").isEmpty();
+        if (isMissing.test("shutdown_acpi"))
+            return Optional.of(
+                    new PrecheckResult.Found(vm.resource(), VmFinding.Kind.NO_ACPI_SHUTDOWN, ""));
+        return isMissing.test("hypervisor") && definition.guestKind() != vm.kind()
+                ? Optional.of(
+                        new PrecheckResult.Found(
+                                vm.resource(),
+                                VmFinding.Kind.NO_HYPERVISOR,
+                                definition.hypervisor()))
+                : Optional.empty();
+    }
+
+    /// The host chooses the script that connects a guest, so the name means Open vSwitch if the host has such a switch.
+    private String bridgeName(String name, HostFiles host) {
+        String other = kind.switchOf(name);
+        boolean isSwitch =
+                !other.equals(name)
+                        && (name.contains(":") || host.bridge(name) == HostFiles.Bridge.MISSING)
+                        && host.bridge(other) == HostFiles.Bridge.READY
+                        && !host.exists("/sys/class/net/%s/bridge".formatted(other));
+        return isSwitch ? other : name;
     }
 
     private static Optional<PrecheckResult> bridge(String vm, String name, HostFiles host) {

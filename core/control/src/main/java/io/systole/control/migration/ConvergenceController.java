@@ -19,12 +19,15 @@ final class ConvergenceController {
     private static final int MAX_THROTTLE = 99;
 
     private final Duration limit;
+    private final boolean estimatesEnd;
     private final RemainingMemoryTrend trend = new RemainingMemoryTrend();
     private Duration allowed = FIRST_PAUSE;
     private Duration wanted;
 
     /// @param limit the longest pause; zero switches this controller off
-    ConvergenceController(Duration limit) {
+    /// @param estimatesEnd false if the time that is left is only that of the first pass, as with `xl`
+    ConvergenceController(Duration limit, boolean estimatesEnd) {
+        this.estimatesEnd = estimatesEnd;
         this.limit = limit;
         this.wanted = limit.isZero() ? allowed : capped(allowed);
     }
@@ -57,7 +60,8 @@ final class ConvergenceController {
     /// Returns whether the migration should end within this time. The remaining memory must also shrink quickly, because the
     /// hypervisor's estimate ignores what the guest writes meanwhile.
     boolean endsWithin(Hypervisor.Copying job, Duration time) {
-        return trend.shrinksQuickly()
+        return estimatesEnd
+                && trend.shrinksQuickly()
                 && job.progress().left().orElse(Long.MAX_VALUE) <= time.toSeconds();
     }
 }

@@ -7,6 +7,7 @@ import io.systole.cib.status.RecordedMigration;
 import io.systole.control.edit.CibValues;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.view.Snapshot;
+import io.systole.model.GuestCapability;
 import io.systole.model.NodeName;
 import io.systole.scheduler.transfer.UrgentWork;
 import java.time.Duration;
@@ -155,6 +156,13 @@ public final class MigrationSupervisor {
                                                 migration,
                                                 last == null ? now : last,
                                                 guest(it, now),
+                                                now.observe()
+                                                        .guestKind(it.resource())
+                                                        .filter(kind ->
+                                                                kind.has(
+                                                                        GuestCapability
+                                                                                .CONVERGENCE))
+                                                        .isPresent(),
                                                 hypervisor,
                                                 reports,
                                                 log)));

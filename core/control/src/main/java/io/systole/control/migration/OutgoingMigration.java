@@ -66,11 +66,13 @@ final class OutgoingMigration {
     private @Nullable Instant answeredAt;
 
     /// @param before the cluster just before the migration began
+    /// @param estimatesEnd see [ConvergenceController]
     OutgoingMigration(
             RecordedMigration operation,
             RunningMigration migration,
             Snapshot before,
             Hypervisor.Guest guest,
+            boolean estimatesEnd,
             Hypervisor hypervisor,
             LocalMigrationReports reports,
             Consumer<String> log) {
@@ -82,7 +84,7 @@ final class OutgoingMigration {
         this.timeout = migration.timeout();
         this.changedAt = migration.since();
         this.guest = guest;
-        this.convergence = new ConvergenceController(migration.maxPause());
+        this.convergence = new ConvergenceController(migration.maxPause(), estimatesEnd);
         this.hypervisor = hypervisor;
         this.reports = reports;
         this.log = log;

@@ -10,6 +10,7 @@ import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.VmFinding;
 import io.systole.control.report.VmFinding.Kind;
 import io.systole.control.view.Snapshot;
+import io.systole.model.GuestKind;
 import io.systole.model.LenientParser;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
@@ -51,7 +52,19 @@ public final class VmFindings {
                             found.add(new VmFinding(vm, Optional.of(host), Kind.COPY_OUTDATED, ""));
                 });
         found.sort(Comparator.comparing(VmFinding::kind));
-        return List.copyOf(found);
+        return found.stream().map(it -> advised(cluster, it)).toList();
+    }
+
+    /// Returns the finding with what its advice needs from the CIB: the hypervisor, and the domain that a parameter names.
+    public static VmFinding advised(Snapshot cluster, VmFinding finding) {
+        String vm = finding.resource();
+        Optional<GuestKind> kind = cluster.observe().guestKind(vm);
+        Map<String, String> parameters =
+                finding.host().map(it -> cluster.observe().parameters(vm, it)).orElse(Map.of());
+        Optional<String> domain =
+                kind.flatMap(it -> it.domain(vm, parameters, finding.domain().orElse("")))
+                        .filter(it -> !it.equals(vm));
+        return new VmFinding(vm, finding.host(), finding.kind(), finding.subject(), domain, kind);
     }
 
     /// @param results by the host that has reported them
@@ -65,10 +78,22 @@ public final class VmFindings {
         var found = new ArrayList<VmFinding>();
         var defects = new LinkedHashMap<String, Map<NodeName, HostFact.Unfit>>();
         results.forEach((host, all) -> {
+            var domains = new HashMap<String, String>();
+            for (PrecheckResult result : all)
+                if (result instanceof PrecheckResult.Defined(var vm, _, var domain)
+                        && !domain.isEmpty()
+                        && !domain.equals(vm)) domains.put(vm, domain);
             for (PrecheckResult result : all) {
                 if (result instanceof PrecheckResult.Found(var vm, var kind, var subject)
                         && applies(kind, homes.getOrDefault(vm, host).equals(host)))
-                    found.add(new VmFinding(vm, Optional.of(host), kind, subject));
+                    found.add(
+                            new VmFinding(
+                                    vm,
+                                    Optional.of(host),
+                                    kind,
+                                    subject,
+                                    Optional.ofNullable(domains.get(vm)),
+                                    Optional.empty()));
                 if (result instanceof PrecheckResult.Lacks(var vm, var kind, var subject))
                     new MigrationProblem(vm, host, kind, subject)
                             .asFact()

@@ -1,9 +1,8 @@
 package io.systole.control.report;
 
-import io.systole.model.GuestTool;
-import io.systole.model.GuestKind;
-import io.systole.model.Commands;
 import io.systole.model.ForeignText;
+import io.systole.model.GuestKind;
+import io.systole.model.GuestTool;
 import io.systole.model.NodeName;
 
 /// A precheck finding: a host starts a VM at boot, outside the cluster's control.
@@ -16,8 +15,8 @@ public record Autostart(String resource, NodeName host, String file) {
     }
 
     private GuestTool tool() {
- return GuestKind.ofAutostart(file).tool();
- }
+        return GuestKind.ofFile(file).tool();
+    }
 
     public String sentence() {
         return "%s starts %s at each boot, by %s, wherever else it runs."

@@ -3,13 +3,16 @@ package io.systole.control.report;
 import io.systole.cib.status.DiskJob;
 import io.systole.model.Commands;
 import io.systole.model.ForeignText;
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// A risk in a VM's definition, storage or state. The VM may not restart as it was, or it can't migrate.
@@ -17,11 +20,24 @@ import java.util.stream.Stream;
 /// @param resource [#ALL] if it concerns all VMs of the host
 /// @param host     where it was found; for [Kind#DISK_OUTDATED] and [Kind#NO_HOST] where the VM runs
 /// @param subject  the file, the device or the error
-public record VmFinding(String resource, Optional<NodeName> host, Kind kind, String subject) {
+/// @param domain   the name of the VM's domain, if it is known and differs from the resource's
+/// @param hypervisor decides which commands are advised; QEMU's if it is unknown
+public record VmFinding(
+        String resource,
+        Optional<NodeName> host,
+        Kind kind,
+        String subject,
+        Optional<String> domain,
+        Optional<GuestKind> hypervisor) {
     public static final String ALL = "*";
 
     public VmFinding {
         subject = ForeignText.plain(subject);
+        domain = domain.map(ForeignText::plain);
+    }
+
+    public VmFinding(String resource, Optional<NodeName> host, Kind kind, String subject) {
+        this(resource, host, kind, subject, Optional.empty(), Optional.empty());
     }
 
     /// The kinds, the worst first. `status` shows those up to [#DISK_JOB].
@@ -51,8 +67,17 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
         GUEST_SERVICE,
         HOOK_REFUSED,
         OWN_DEFINITION,
+        /// The definition is not for QEMU, and the parameter `hypervisor` does not say so. The subject is the right URI.
+        NO_HYPERVISOR,
+        /// An HVM guest of `xl` lacks the parameter `shutdown_acpi`.
+        NO_ACPI_SHUTDOWN,
         UNMANAGED,
         NOT_CHECKED;
+
+        /// Returns whether it is no fault by itself.
+        public boolean isAdvice() {
+            return this == DISK_JOB || compareTo(NO_ACPI_SHUTDOWN) >= 0;
+        }
 
         /// Returns whether such a finding leaves the cluster unprotected.
         public boolean isDanger() {
@@ -75,21 +100,20 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
 
     /// Merges findings that differ only in their VM, for the kinds that many VMs share.
     public static List<VmFinding> merged(List<VmFinding> findings) {
-        var alike = new LinkedHashMap<VmFinding, List<String>>();
+        var alike = new LinkedHashMap<VmFinding, Set<String>>();
         for (VmFinding it : findings) {
-            boolean isCommon =
+            boolean isOnAllHosts =
                     it.kind == Kind.UNMANAGED
-                            || it.kind == Kind.COPY_OUTDATED
-                            || it.kind == Kind.OWN_DEFINITION;
+                            || it.kind == Kind.NO_HYPERVISOR
+                            || it.kind == Kind.NO_ACPI_SHUTDOWN;
+            boolean isCommon =
+                    isOnAllHosts || it.kind == Kind.COPY_OUTDATED || it.kind == Kind.OWN_DEFINITION;
             var key =
                     isCommon
                             ? new VmFinding(
-                                    ALL,
-                                    it.host.filter(_ -> it.kind != Kind.UNMANAGED),
-                                    it.kind,
-                                    it.subject)
+                                    ALL, it.host.filter(_ -> !isOnAllHosts), it.kind, it.subject)
                             : it;
-            alike.computeIfAbsent(key, _ -> new ArrayList<>()).add(it.resource);
+            alike.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(it.resource);
         }
         return alike.entrySet().stream()
                 .map(it ->
@@ -97,7 +121,9 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
                                 NameList.and(it.getValue()),
                                 it.getKey().host,
                                 it.getKey().kind,
-                                it.getKey().subject))
+                                it.getKey().subject,
+                                it.getKey().domain,
+                                it.getKey().hypervisor))
                 .toList();
     }
 
@@ -114,7 +140,7 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
                     case STATE_NOT_RESTORED ->
                             "%1$s was started on %2$s without libvirt's hook, and its TPM state or UEFI variables are not the saved ones";
                     case GUEST_UNREADABLE ->
-                            "libvirt's answer about %1$s on %2$s can't be read (%3$s)";
+                            "the hypervisor's answer about %1$s on %2$s can't be read (%3$s)";
                     case HOOK_REFUSED ->
                             "%2$s can't keep the TPM state or UEFI variables of any VM: %3$s";
                     case TPM_VOLATILE -> "libvirt deletes the TPM state of %1$s when it stops";
@@ -123,7 +149,7 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
                     case STATE_NOT_SAVED ->
                             "the TPM state or UEFI variables of %1$s can't be saved on %2$s (%3$s)";
                     case SAVED_IMAGE ->
-                            "%1$s has a managed save image on %2$s, which the cluster does not resume";
+                            "%1$s has a saved image on %2$s, which the cluster does not resume";
                     case NO_HOST -> "%3$s";
                     case COPY_OUTDATED -> "%2$s lacks the current definition of %1$s";
                     case COPY_EDITED -> "the definition of %1$s was changed by hand on %2$s";
@@ -146,6 +172,10 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
                             "%1$s uses the storage of %3$s, but does not depend on it";
                     case GUEST_SERVICE ->
                             "%3$s on %2$s stops or saves the cluster's guests when it is stopped";
+                    case NO_HYPERVISOR ->
+                            "the parameter hypervisor is missing for %1$s, so Systole treats a guest of %3$s as one of QEMU";
+                    case NO_ACPI_SHUTDOWN ->
+                            "without PV drivers in the guest, each stop of %1$s is a power cut (shutdown_acpi is not set)";
                     case UNMANAGED ->
                             "the definition of %1$s does not follow snapshots, and hosts don't repair their copies";
                     case NOT_CHECKED -> "not checked for %1$s: %3$s";
@@ -155,10 +185,16 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
 
     /// Returns what would happen, and what to do.
     public String advice() {
+        GuestKind guest = hypervisor.orElseGet(() -> GuestKind.ofLibvirt(""));
+        boolean adopts = guest.has(GuestCapability.ADOPTED_DEVICES);
+        String command =
+                kind == Kind.PAUSED
+                        ? guest.tool().resume(domain.orElse(resource))
+                        : guest.tool().discardSavedImage(subject);
         String template =
                 switch (kind) {
                     case DISK_OUTDATED ->
-                            host.isPresent()
+                            host.isPresent() && adopts
                                     ? "Update the definition: systole edit %1$s --from-guest"
                                     : "Name the right image in the definition: systole edit %1$s";
                     case MOUNT_HANGS ->
@@ -166,16 +202,16 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
                     case STATE_NOT_RESTORED ->
                             "The saved ones are intact. To get them back: `systole restart %1$s`. To keep those of the guest instead: systole edit %1$s --from-guest";
                     case GUEST_UNREADABLE ->
-                            "Its definition does not follow snapshots, and its state is not saved. Take no snapshot, and check libvirt on %2$s.";
+                            "Its definition does not follow snapshots, and its state is not saved. Take no snapshot, and check the hypervisor on %2$s.";
                     case HOOK_REFUSED ->
                             "Other guests are not affected. The audit log or `journalctl -k` on %2$s shows what AppArmor or SELinux has denied. Allow that, then run there: /usr/lib/systole/helper try-hook";
                     case TPM_VOLATILE, STATE_LOCAL ->
                             "Keep a copy on shared storage, without a restart: systole edit %1$s --sync";
-                    case PAUSED -> "Remove the cause, then run on %2$s: virsh resume %1$s";
+                    case PAUSED -> "Remove the cause, then run on %2$s: %4$s";
                     case STATE_NOT_SAVED ->
                             "After a host failure it would start with older ones. Repair the storage; systoled keeps trying.";
                     case SAVED_IMAGE ->
-                            "Once the disk has changed, resuming it damages the disk. Discard it on %2$s: virsh managedsave-remove %3$s";
+                            "Once the disk has changed, resuming it damages the disk. Discard it on %2$s: %4$s";
                     case NO_HOST ->
                             "Make that available, or change the definition: systole edit %1$s";
                     case COPY_OUTDATED ->
@@ -183,7 +219,9 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
                     case COPY_EDITED ->
                             "To keep the change: systole edit %1$s --sync --from %2$s. To discard it, name another host.";
                     case GUEST_CHANGED, MEDIUM_CHANGED, LIBVIRT_CHANGED ->
-                            "The next start undoes that. To keep it: systole edit %1$s --from-guest";
+                            adopts
+                                    ? "The next start undoes that. To keep it: systole edit %1$s --from-guest"
+                                    : "The next start undoes that. To keep it, change the definition by hand: systole edit %1$s";
                     case DISK_JOB ->
                             DiskJob.parse(subject)
                                     .map(it ->
@@ -200,11 +238,15 @@ public record VmFinding(String resource, Optional<NodeName> host, Kind kind, Str
                             "The cluster may stop that storage under the guest. Order and colocate %1$s with %3$s.";
                     case GUEST_SERVICE ->
                             "On %2$s run `systemctl disable %3$s`, which takes effect at the next boot. With --now it would stop the guests.";
+                    case NO_HYPERVISOR ->
+                            "Migrations then fail, and the hosts' checks ask the wrong driver. Set on-change=keep, so that the change restarts nothing, and then the parameter hypervisor=%3$s.";
+                    case NO_ACPI_SHUTDOWN ->
+                            "Set on-change=keep, so that the change restarts nothing, and then the parameter shutdown_acpi=true. For a guest with PV drivers, shutdown_acpi=false silences this suggestion.";
                     case UNMANAGED ->
                             "Let Systole manage it, without a restart: systole edit --sync";
                     case NOT_CHECKED -> "Make sure that each host provides it.";
                 };
-        return template.formatted(resource, where(), Commands.quoted(subject));
+        return template.formatted(resource, where(), Commands.quoted(subject), command);
     }
 
     /// Returns [#describe] as a full sentence.

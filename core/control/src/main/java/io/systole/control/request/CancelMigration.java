@@ -11,6 +11,8 @@ import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -86,10 +88,12 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         if (hidden.isPresent()) {
             String vm = hidden.get().vm();
             NodeName host = hidden.get().host();
-            if (!AbortPolicy.mayBeHiddenOn(host, vm, document))
+            Optional<GuestKind> kind =
+                    cluster.observe().guestKind(vm).filter(it -> it.has(GuestCapability.ABORT));
+            if (kind.isPresent() && !AbortPolicy.mayBeHiddenOn(host, vm, document))
                 return Optional.of(
-                        "The new DC can't see whether %s is migrating. If it is, end that with `virsh domjobabort DOMAIN` on %s."
-                                .formatted(vm, host));
+                        "The new DC can't see whether %s is migrating. If it is, end that %s."
+                                .formatted(vm, kind.get().tool().abortAdvice(host)));
             obstacle =
                     cluster.observe()
                             .abortObstacle(vm, host)

@@ -112,7 +112,11 @@ record GuestLosses(ChangePlan plan) {
                                                     || it.kind() == Kind.CANNOT_MIGRATE)
                                             && migrates(it.resource());
                     return matters
-                            ? Stream.of("Warning: %s. %s".formatted(it.describe(), it.advice()))
+                            ? Stream.of(
+                                    "Warning: %s. %s"
+                                            .formatted(
+                                                    it.describe(),
+                                                    VmFindings.advised(plan.before(), it).advice()))
                             : Stream.empty();
                 });
     }

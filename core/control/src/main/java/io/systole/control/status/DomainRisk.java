@@ -1,6 +1,5 @@
 package io.systole.control.status;
 
-import io.systole.model.GuestCapability;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.report.LeftoverDomain;
@@ -9,8 +8,10 @@ import io.systole.control.report.TaskFailure;
 import io.systole.control.report.VmFinding;
 import io.systole.control.status.Protection.Level;
 import io.systole.control.view.Snapshot;
+import io.systole.model.GuestCapability;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import io.systole.scheduler.observe.PrimitiveState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -71,13 +72,33 @@ public final class DomainRisk {
                                                 cluster,
                                                 host)
                                         .stream()
-                                        .anyMatch(it -> it.kind().has(GuestCapability.ADOPTED_DEVICES)))
+                                        .anyMatch(it ->
+                                                it.kind().has(GuestCapability.CHANGED_DEVICES)))
                         .toList();
         return hosts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         "whether the guests on %s still have the disks that their definitions name, because systoled does not watch them"
                                 .formatted(NameList.and(hosts)));
+    }
+
+    /// Returns a clause about the running guests whose hypervisor Systole can't ask for their disks, if there are any.
+    static Optional<String> unwatchable(Snapshot cluster) {
+        List<String> vms =
+                cluster.observe().primitives().stream()
+                        .filter(it -> !it.nodes().isEmpty())
+                        .map(PrimitiveState::id)
+                        .filter(it ->
+                                cluster.observe()
+                                        .guestKind(it)
+                                        .filter(kind -> kind.lacks(GuestCapability.CHANGED_DEVICES))
+                                        .isPresent())
+                        .toList();
+        return vms.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "whether the disks of %s are those of the definition, because Systole does not watch that hypervisor"
+                                .formatted(NameList.and(vms)));
     }
 
     /// Whether the only reason that the status's [Protection] gives is a leftover domain, a stray guest, a VM finding or a failed

@@ -80,6 +80,7 @@ final class LossAssessor {
                                     ? ", because only the fullest hosts were simulated (`systole audit` simulates all)"
                                     : " meanwhile"));
         DomainRisk.unwatched(snapshot).ifPresent(unknown::add);
+        DomainRisk.unwatchable(snapshot).ifPresent(unknown::add);
         List<String> unseen = cluster.resources(it -> it.state() == State.UNKNOWN);
         if (!unseen.isEmpty()) unknown.add("whether " + subject(unseen, "runs", "run"));
         String reason =

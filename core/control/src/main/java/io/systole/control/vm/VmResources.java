@@ -10,6 +10,7 @@ import io.systole.control.edit.ResourceSettings;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.view.Snapshot;
+import io.systole.model.GuestCapability;
 import io.systole.model.LenientParser;
 import io.systole.model.MemoryAttributes;
 import java.util.ArrayList;
@@ -35,8 +36,6 @@ public final class VmResources {
                     "migrateuri",
                     "node_ip_attribute");
 
-    
-
     private final Snapshot cluster;
     private final List<Guest> guests;
     private final UnaryOperator<String> unusedId;
@@ -52,22 +51,21 @@ public final class VmResources {
                 || cluster.hosts().stream().anyMatch(it -> it.isSame(id));
     }
 
-    /// Returns whether the agent replaces the definition by what libvirt has.
-    public static boolean isOverwritten(Snapshot cluster, Guest vm) {
-        return cluster.observe()
-                .agent(vm.resource())
-                .filter(it -> it.overwritesDefinition(vm.parameters()))
-                .isPresent();
+    /// Returns the parameter by which the agent writes to the definition, if one is set.
+    public static Optional<String> overwritingParameter(Guest vm) {
+        return Stream.of("save_config_on_stop", "sync_config_on_stop", "allow_mem_management")
+                .filter(it -> LenientParser.isTrue(vm.parameters().getOrDefault(it, "false")))
+                .findFirst();
     }
 
     /// Returns why Systole can't be the only writer of a VM's definition, as a clause.
-    public static Optional<String> whyNotManageable(Snapshot cluster, Guest vm) {
-        if (isOverwritten(cluster, vm))
-            return Optional.of(
-                    "its agent overwrites it (save_config_on_stop or sync_config_on_stop)");
-        return vm.definition()
-                .filter(it -> it.startsWith("/etc/libvirt/qemu/"))
-                .map("%s belongs to libvirt"::formatted);
+    public static Optional<String> whyNotManageable(Guest vm) {
+        return overwritingParameter(vm)
+                .map("its agent overwrites it (%s)"::formatted)
+                .or(() ->
+                        vm.definition()
+                                .filter(it -> it.matches(Definition.LIBVIRT_FILES))
+                                .map("%s belongs to libvirt"::formatted));
     }
 
     /// Returns the directory in which most other VMs have their definitions, ignoring those that the hypervisors manage.
@@ -79,15 +77,13 @@ public final class VmResources {
                                                 .replaceFirst("/[^/]*$", ""))
                                 .filter(it ->
                                         it.startsWith("/")
-                                                && !it.matches(
-                                                        "/etc/(libvirt/qemu|xen/auto)(/.*)?")))
+                                                && !(it + "/")
+                                                        .matches(Definition.HYPERVISOR_FILES)))
                 .orElse(kind.usualDirectory);
     }
 
     private Stream<Map<String, String>> others(Kind kind) {
-        return guests.stream()
-                .filter(it -> Kind.of(it.kind()) == kind)
-                .map(Guest::parameters);
+        return guests.stream().filter(it -> Kind.of(it.kind()) == kind).map(Guest::parameters);
     }
 
     private static <T> Optional<T> commonest(Stream<T> values) {
@@ -103,8 +99,7 @@ public final class VmResources {
         parameters.putAll(vm.definition().parameters());
         parameters.putAll(
                 commonest(others(kind).map(VmResources::transport).filter(it -> !it.isEmpty()))
-                        .orElse(
-                                kind.usualTransport()));
+                        .orElse(kind.usualTransport()));
         List<String> options =
                 others(kind).map(it -> it.getOrDefault("migrate_options", "")).distinct().toList();
         // Options that `doctor` warns of, or that belong to local disks, are not copied.
@@ -112,7 +107,8 @@ public final class VmResources {
                 && !options.getFirst().matches("|.*(postcopy|--p2p|--copy-storage).*"))
             parameters.put("migrate_options", options.getFirst());
         // With a placement strategy, no host can run a VM that needs what the hosts don't declare.
-        if (usesUtilization()) for (String name : kind.autosetUtilization())
+        if (usesUtilization())
+            for (String name : kind.autosetUtilization())
                 if (!utilizationNames().contains(name))
                     parameters.put("autoset_utilization_" + name, "false");
         parameters.putAll(vm.parameters());
@@ -160,6 +156,8 @@ public final class VmResources {
             utilization(name, vm.definition()).ifPresent(it -> utilization.put(name, it));
         // Enough to copy the memory three times over a gigabit link.
         long migration = 120 + 30 * (vm.definition().memory() / 1024);
+        // A migration that outlives its timeout freezes the guest.
+        if (vm.definition().guestKind().lacks(GuestCapability.TIMEOUT)) migration *= 5;
         Element operations =
                 Element.of("operations")
                         .adding(operation(id, "start", 0, 120))

@@ -1,7 +1,5 @@
 package io.systole.control.workflow;
 
-import io.systole.model.GuestCapability;
-import io.systole.model.GuestKind;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.FailedCheck;
@@ -9,7 +7,8 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.report.Reported;
 import io.systole.control.view.Snapshot;
-import io.systole.model.AgentName;
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
 import io.systole.model.Interval;
 import io.systole.model.NodeName;
 import io.systole.model.ParameterDigest;
@@ -198,7 +197,7 @@ public record ServiceCheck(String spec, Duration timeout) {
     public Optional<String> obstacle(Snapshot cluster, String vm) {
         var observed = cluster.observe();
         Optional<GuestKind> kind = observed.guestKind(vm);
- if (kind.isEmpty())
+        if (kind.isEmpty())
             return Optional.of(
                     "%s can't have a check: only single VMs of the agents VirtualDomain and Xen can."
                             .formatted(vm));

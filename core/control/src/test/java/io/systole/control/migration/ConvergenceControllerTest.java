@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConvergenceControllerTest {
     private static final long RATE = 100_000_000;
 
-    private ConvergenceController steering = new ConvergenceController(Duration.ofSeconds(1));
+    private ConvergenceController steering = new ConvergenceController(Duration.ofSeconds(1), true);
     private final List<Long> allowed = new ArrayList<>();
     private Instant now = Instant.EPOCH;
     private long sent;
@@ -139,7 +139,7 @@ class ConvergenceControllerTest {
 
     @Test
     void aLimitBelowTheDefaultOfQemuAppliesAtOnce() {
-        steering = new ConvergenceController(Duration.ofMillis(100));
+        steering = new ConvergenceController(Duration.ofMillis(100), true);
         givesUp(RATE, RATE, 300);
         assertEquals(List.of(100L), allowed);
     }

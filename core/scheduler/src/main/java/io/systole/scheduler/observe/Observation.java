@@ -1,9 +1,9 @@
 package io.systole.scheduler.observe;
 
-import io.systole.model.GuestKind;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.HostFact;
 import io.systole.model.AgentName;
+import io.systole.model.GuestKind;
 import io.systole.model.Interval;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
@@ -308,8 +308,10 @@ public final class Observation {
     /// Returns the hypervisor of the VM with this name; empty unless its agent is `VirtualDomain` or `Xen`.
     public synchronized Optional<GuestKind> guestKind(String resourceName) {
         var inventory = situation.inventory();
-        Map<String, String> parameters = inventory.resource(resourceName).map(it -> inventory.parameters(it, Optional.empty())).orElse(Map.of());
-        return agent(resourceName).flatMap(it -> GuestKind.of(it, parameters));
+        return inventory.resource(resourceName).orElse(null) instanceof Primitive vm
+                        && vm.agent().isLibvirtOrXen()
+                ? GuestKind.of(vm.agent(), inventory.parameters(vm, Optional.empty()))
+                : Optional.empty();
     }
 
     /// Whether the node itself is in maintenance mode.

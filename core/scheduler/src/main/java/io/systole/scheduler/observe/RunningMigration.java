@@ -1,8 +1,8 @@
 package io.systole.scheduler.observe;
 
+import io.systole.model.Behavior;
 import io.systole.model.GuestCapability;
 import io.systole.model.GuestKind;
-import io.systole.model.Behavior;
 import io.systole.model.Interval;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -81,7 +81,9 @@ public record RunningMigration(
             return Optional.of(Obstacle.POLICY);
         var parameters = inventory.parameters(vm, Optional.of(source));
         boolean isSupported =
-                GuestKind.of(vm.agent(), parameters).filter(it -> it.has(GuestCapability.ABORT)).isPresent();
+                GuestKind.of(vm.agent(), parameters)
+                        .filter(it -> it.has(GuestCapability.ABORT))
+                        .isPresent();
         if (!isSupported || !vm.isUnique()) return Optional.of(Obstacle.AGENT);
         if (TransferMode.of(parameters) == TransferMode.POST_COPY)
             return Optional.of(Obstacle.POST_COPY);

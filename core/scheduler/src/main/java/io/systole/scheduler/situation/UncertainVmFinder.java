@@ -1,12 +1,12 @@
 package io.systole.scheduler.situation;
 
-import io.systole.model.GuestKind;
 import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.HistoryEntry;
-import io.systole.model.Commands;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.ForeignText;
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.hostfact.StrayGuest;
@@ -76,7 +76,11 @@ public final class UncertainVmFinder {
                         .filter(it -> hosts.size() == 1 && !hosts.contains(it))
                         .filter(_ -> !activity.failed() && !activity.maintenance())
                         .map(Node::name);
-        String stop = GuestKind.of(vm.agent(), situation.parameters(vm, Optional.of(hosts.getFirst()))).orElseThrow().tool().destroy(ForeignText.plain(reports.getFirst().fact().domain()));
+        String stop =
+                GuestKind.of(vm.agent(), situation.parameters(vm, Optional.of(hosts.getFirst())))
+                        .orElseThrow()
+                        .tool()
+                        .destroy(ForeignText.plain(reports.getFirst().fact().domain()));
         return Optional.of(
                 new StrayGuest(
                         vm.id(),
@@ -156,10 +160,21 @@ public final class UncertainVmFinder {
 
     private UncertainVm stillCopying(Node source, Node target) {
         String fact = MigrationState.StillCopying.describe(target);
+        var parameters = situation.parameters(resource, Optional.of(source));
+        boolean endsByItself = TransferMode.of(parameters) != TransferMode.UNINTERRUPTIBLE;
+        Optional<GuestKind> kind =
+                GuestKind.of(resource.agent(), parameters)
+                        .filter(it -> it.has(GuestCapability.ABORT));
         String remedy =
-                "wait until it ends, or abort it with `virsh domjobabort DOMAIN` on %s"
-                        .formatted(source);
-        return uncertainVm(source, fact, Optional.empty(), remedy, remedy, true);
+                endsByItself
+                        ? "wait until it ends"
+                                + kind.map(it ->
+                                                ", or abort it "
+                                                        + it.tool().abortAdvice(source.name()))
+                                        .orElse("")
+                        : "wait until `xl list` on %1$s has shown the guest as suspended (---ss-) for a minute, then finish the migration by hand: `xl destroy DOMAIN` on %1$s, `xl unpause DOMAIN` on %2$s, and a restart of libvirt on both"
+                                .formatted(source, target);
+        return uncertainVm(source, fact, Optional.empty(), remedy, remedy, endsByItself);
     }
 
     private UncertainVm possiblyCopying(MigrationState.PossiblyCopying state) {

@@ -1,11 +1,16 @@
 package io.systole.scheduler.transfer;
 
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
 import java.util.Map;
 
-/// The mode in which libvirt migrates a VM, according to the agent's parameter `migrate_options`.
+/// The mode in which libvirt migrates a VM, according to the agent's parameters `migrate_options` and `hypervisor`.
 public enum TransferMode {
     /// `virsh` drives the migration, which ends when the agent is killed.
     MANAGED,
+    /// `virsh` drives the migration, and Xen's driver does not notice when the agent is killed. It copies to the end, and then the
+    /// guest stays suspended on the source and paused on the target.
+    UNINTERRUPTIBLE,
     /// `--p2p`: the source's libvirtd drives it.
     PEER_TO_PEER,
     /// The guest may already run on the target while a part of its memory is still on the source.
@@ -14,7 +19,11 @@ public enum TransferMode {
     public static TransferMode of(Map<String, String> parameters) {
         String options = parameters.getOrDefault("migrate_options", "");
         if (options.contains("--postcopy")) return POST_COPY;
-        return options.contains("--p2p") ? PEER_TO_PEER : MANAGED;
+        if (options.contains("--p2p")) return PEER_TO_PEER;
+        return GuestKind.ofLibvirt(parameters.getOrDefault("hypervisor", ""))
+                        .has(GuestCapability.TIMEOUT)
+                ? MANAGED
+                : UNINTERRUPTIBLE;
     }
 
     public boolean outlivesAgent() {

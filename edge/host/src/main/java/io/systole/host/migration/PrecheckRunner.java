@@ -290,7 +290,7 @@ public final class PrecheckRunner {
         for (Guest vm : subjects.files())
             if (subjects.running().contains(vm.resource())
                     && notes.getOrDefault(vm.resource(), DefinitionNotes.NONE).version().isEmpty()
-                    && VmResources.whyNotManageable(now, vm).isEmpty())
+                    && VmResources.whyNotManageable(vm).isEmpty())
                 own.add(new PrecheckResult.Found(vm.resource(), VmFinding.Kind.UNMANAGED, ""));
         return own;
     }

@@ -6,10 +6,18 @@ export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
 xen=${XEN_CONFIG_DIR:-/etc/xen}
 
 uri=qemu:///system own=${LIBVIRT_CONFIG_DIR:-/etc/libvirt/qemu}
-if grep -qs control_d /proc/xen/capabilities; then uri=xen:///system own=/etc/libvirt/libxl; fi
+if grep -qs control_d "${XEN_CAPABILITIES:-/proc/xen/capabilities}"; then uri=xen:///system own=/etc/libvirt/libxl; fi
+
+# A question would start libvirt by its socket. Its unit conflicts with xendomains, whose stop saves or shuts down the guests.
+may_ask_libvirt() {
+    [ $uri = xen:///system ] && systemctl --quiet is-active xendomains 2>/dev/null || return 0
+    systemctl --quiet is-active libvirtd virtxend && return
+    echo "libvirt does not run, and its start would stop xendomains and its guests" >&2
+    return 1
+}
 
 libvirt() {
-    virsh --quiet --connect "$uri" "$@" </dev/null
+    may_ask_libvirt && virsh --quiet --connect "$uri" "$@" </dev/null
 }
 
 # Ends with 3 only for "no such file". After any other error, such as a refusal or a stale handle, that is unknown.
@@ -77,6 +85,9 @@ LIST() {
     [ "$installed" = "$answered" ] || return 1
     list_files XEN_FILE "$xen"/*.cfg "$xen"/vm/* "$xen"/auto/*
     list_files AUTOSTART "$xen"/auto/*
+    for file in "${XENDOMAINS_SAVE:-/var/lib/xen/save}"/*; do
+        [ ! -f "$file" ] || printf 'SAVED\t%s\t%s\n' "${file##*/}" "$file"
+    done
     while IFS= read -r named; do list_files NAMED "$named"; done
 }
 
@@ -112,7 +123,7 @@ READ_COPY() {
 
 LOCATE() {
     path=$1
-    case $path in /*) ;; *) path=$(libvirt vol-path --pool "${1%%/*}" --vol "${1#*/}") || return 3 ;; esac
+    case $path in /*) ;; *) may_ask_libvirt || return 1; path=$(libvirt vol-path --pool "${1%%/*}" --vol "${1#*/}") || return 3 ;; esac
     case $path in /*) ;; *) echo "network $1" && return ;; esac
     if [ -b "$path" ]; then
         printf 'block %s\n' "$(realpath -- "$path")"

@@ -129,8 +129,8 @@ class CheckGuestTest {
     void withoutTheParameterHypervisorVirshChoosesAsForTheAgent() throws Exception {
         assertFalse(asked(ALERT, "").contains("--connect"));
         assertTrue(
-                asked(Map.of("OCF_RESKEY_hypervisor", "xen:///system"), "")
-                        .contains("--connect xen:///system"));
+                asked(Map.of("OCF_RESKEY_hypervisor", "qemu:///session"), "")
+                        .contains("--connect qemu:///session"));
     }
 
     @Test

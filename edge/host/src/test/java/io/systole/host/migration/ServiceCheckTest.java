@@ -221,6 +221,26 @@ class ServiceCheckTest {
     }
 
     @Test
+    void underXenByLibvirtTheGuestAgentIsNotAsked() throws Exception {
+        parameters.put("OCF_RESKEY_hypervisor", "xen:///system");
+        guest(7, "*) exit 1 ;;");
+        file("service-check", "agent");
+        call(START);
+        assertTrue(report().contains("a Xen guest has no QEMU guest agent"), report());
+    }
+
+    @Test
+    void theCheckAfterAMigrationByXlDoesNotStartLibvirt() throws Exception {
+        var host = new StandIns(directory);
+        parameters.put("OCF_RESKEY_xmfile", host.file("db.cfg", "db\n").toString());
+        host.program("virsh", "touch %s/started; exit 1".formatted(directory));
+        assertEquals(
+                List.of("not checked: a Xen guest has no QEMU guest agent", "0"),
+                call(Map.of("OCF_CHECK_LEVEL", "20")));
+        assertFalse(Files.exists(directory.resolve("started")));
+    }
+
+    @Test
     void aXenGuestIsCheckedByItsFirstMonitor() throws Exception {
         parameters.clear();
         parameters.put(

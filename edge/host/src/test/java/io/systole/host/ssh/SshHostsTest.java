@@ -157,6 +157,45 @@ class SshHostsTest {
     }
 
     @Test
+    void libvirtIsNotStartedWhileXendomainsIsActive() throws IOException {
+        String shell = "PATH=$0:$PATH XEN_CONFIG_DIR=$0 XEN_CAPABILITIES=$0/xen sh";
+        Files.writeString(directory.resolve("xen"), "control_d\n");
+        program("virsh", "touch started");
+        program("xl", "printf 'Name ID\\nmail 7\\n'");
+        program("systemctl", "case $* in *xendomains) ;; *) exit 3 ;; esac");
+        assertEquals(
+                List.of(Outcome.OK, Outcome.FAILED, Outcome.FAILED),
+                ask(
+                                shell,
+                                new Call(Verb.LIST, ""),
+                                new Call(Verb.DUMP, "mail"),
+                                new Call(Verb.LOCATE, "pool/disk"))
+                        .stream()
+                        .map(Reply::outcome)
+                        .toList());
+        assertFalse(Files.exists(directory.resolve("started")));
+        program("systemctl", "exit 0");
+        ask(shell, new Call(Verb.LIST, ""));
+        assertTrue(Files.exists(directory.resolve("started")), "a libvirt that runs is asked");
+    }
+
+    @Test
+    void theImagesThatXendomainsHasSavedAreListed() throws IOException {
+        Path image =
+                Files.writeString(
+                        Files.createDirectory(directory.resolve("save")).resolve("mail"), "");
+        program("virsh", "exit 1");
+        program("xl", "echo Name ID");
+        assertEquals(
+                "SAVED\tmail\t" + image + "\n",
+                ask(
+                                "PATH=$0:$PATH XEN_CONFIG_DIR=$0 XENDOMAINS_SAVE=$0/save sh",
+                                new Call(Verb.LIST, ""))
+                        .getFirst()
+                        .text());
+    }
+
+    @Test
     void aDefinitionInXensAutostartDirectoryIsMovedAndNotDeleted() throws IOException {
         Path auto =
                 Files.writeString(

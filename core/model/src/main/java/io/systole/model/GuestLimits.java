@@ -1,0 +1,38 @@
+package io.systole.model;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Tells an operator which [GuestCapability]s the VMs of one hypervisor lack, for `systole add` and `systole doctor`.
+public record GuestLimits(GuestKind kind, List<String> vms) {
+    /// Returns one for each hypervisor of these VMs that lacks anything.
+    public static List<GuestLimits> of(
+            List<String> vms, Function<String, Optional<GuestKind>> kinds) {
+        return Stream.of(GuestKind.values())
+                .filter(kind -> Stream.of(GuestCapability.values()).anyMatch(kind::lacks))
+                .map(kind ->
+                        new GuestLimits(
+                                kind,
+                                vms.stream()
+                                        .filter(it -> kinds.apply(it).equals(Optional.of(kind)))
+                                        .toList()))
+                .filter(it -> !it.vms.isEmpty())
+                .toList();
+    }
+
+    public String sentence() {
+        return "%s limits what Systole does for %s.".formatted(kind.label(), NameList.and(vms));
+    }
+
+    /// Returns a sentence for each missing capability, the gravest first.
+    public String consequences() {
+        return Stream.of(GuestCapability.values())
+                .filter(kind::lacks)
+                .map(GuestCapability::consequence)
+                .collect(joining(" "));
+    }
+}
