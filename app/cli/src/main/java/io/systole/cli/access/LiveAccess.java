@@ -44,7 +44,7 @@ public final class LiveAccess implements ClusterAccess {
             return new OperatedCluster(
                     LiveCluster.connect()
                             .guardedBy(user::checkMayChange)
-                            .reachingHostsBy(SshHosts::from),
+                            .reachingHostsBy(SshHosts::forCommand),
                     new RealTime(user),
                     named -> isStock ? Policy.PACEMAKER : named.orElse(Policy.PACEMAKER));
         } catch (ToolException failure) {

@@ -36,18 +36,31 @@ public final class SshHosts implements DomainHosts {
 
     /// @param here this host, which needs no ssh
     public static SshHosts from(Optional<NodeName> here) {
-        return new SshHosts(host ->
-                here.equals(Optional.of(host))
-                        ? List.of("sh")
-                        : List.of(
-                                "ssh",
-                                "-o",
-                                "BatchMode=yes",
-                                "-o",
-                                "ConnectTimeout=" + CONNECT_SECONDS * HostSlowness.now().factor(),
-                                "--",
-                                host.value(),
-                                "sh"));
+        return new SshHosts(host -> shell(here, host, List.of()));
+    }
+
+    /// Like [#from], for a command: all its calls to a host share one connection, because a login takes seconds on a slow host.
+    /// The connection ends by itself when it is idle. Its socket is in a directory that only root can write to.
+    public static SshHosts forCommand(Optional<NodeName> here) {
+        var sharing =
+                List.of(
+                        "ControlMaster=auto",
+                        "ControlPath=/run/systole-ssh-%d-%%C"
+                                .formatted(ProcessHandle.current().pid()),
+                        "ControlPersist=60",
+                        "ServerAliveInterval=" + CONNECT_SECONDS * HostSlowness.now().factor());
+        return new SshHosts(host -> shell(here, host, sharing));
+    }
+
+    private static List<String> shell(
+            Optional<NodeName> here, NodeName host, List<String> options) {
+        if (here.equals(Optional.of(host))) return List.of("sh");
+        var command = new ArrayList<>(List.of("ssh", "-o", "BatchMode=yes"));
+        command.addAll(
+                List.of("-o", "ConnectTimeout=" + CONNECT_SECONDS * HostSlowness.now().factor()));
+        options.forEach(it -> command.addAll(List.of("-o", it)));
+        command.addAll(List.of("--", host.value(), "sh"));
+        return command;
     }
 
     @Override
