@@ -71,7 +71,7 @@ final class SchedulerDaemon {
         this.handler =
                 new RequestHandler(
                         settings, clock, log, scheduling, tools.installedVersion(), attributes);
-        this.warmUp = new WarmUp(settings.warmUps(), handler::dryRun, log);
+        this.warmUp = new WarmUp(settings.warmUps(), clock, handler::dryRun, log);
         this.recheck = new RecheckTimer(tools, attributes, clock);
         this.decisionLog = new DecisionLog(new InputArchive(settings.inputs()), log);
         this.published = new PublishedAttributes(attributes);

@@ -9,6 +9,9 @@ import io.systole.pacemaker.wire.SchedulerReply;
 import io.systole.pacemaker.wire.SchedulerRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.function.Function;
 
 /// Schedules an example cluster after the daemon's start and discards the results, so that the JIT has compiled the scheduler
@@ -17,23 +20,36 @@ final class WarmUp {
     /// Three cases (a lost host, a drained host, no event), each under both policies.
     static final int DIFFERENT_REQUESTS = 6;
 
+    /// On a slow host no case is repeated after this time, because the daemon competes with Pacemaker's others.
+    private static final Duration BUDGET = Duration.ofSeconds(10);
+
+    private final InstantSource clock;
+    private final Instant deadline;
     private final Function<SchedulerRequest, String> planning;
     private final PacemakerLog log;
     private int remaining;
+    private int done;
 
     /// @param planning gives the graph, and has no other effect
-    WarmUp(int rounds, Function<SchedulerRequest, String> planning, PacemakerLog log) {
+    WarmUp(
+            int rounds,
+            InstantSource clock,
+            Function<SchedulerRequest, String> planning,
+            PacemakerLog log) {
         this.remaining = rounds;
+        this.clock = clock;
+        this.deadline = clock.instant().plus(BUDGET);
         this.planning = planning;
         this.log = log;
     }
 
     boolean isOver() {
-        return remaining == 0;
+        return remaining == 0 || (done >= DIFFERENT_REQUESTS && clock.instant().isAfter(deadline));
     }
 
     /// Schedules one example. It takes some milliseconds, so a real request hardly waits for it.
     void round() {
+        done++;
         try {
             byte[] text = request(--remaining).getBytes(UTF_8);
             var reading =

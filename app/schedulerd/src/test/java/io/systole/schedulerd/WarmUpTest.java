@@ -11,11 +11,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WarmUpTest {
     @Test
@@ -24,6 +27,7 @@ class WarmUpTest {
         var warmUp =
                 new WarmUp(
                         WarmUp.DIFFERENT_REQUESTS,
+                        InstantSource.system(),
                         request -> {
                             var cib = CibReader.fromTree(request.document());
                             var policy = Scheduler.policyOf(cib, Instant.now()).orElseThrow();
@@ -52,6 +56,7 @@ class WarmUpTest {
         var warmUp =
                 new WarmUp(
                         5,
+                        InstantSource.system(),
                         _ -> {
                             throw new IllegalStateException("a bug");
                         },
@@ -59,5 +64,23 @@ class WarmUpTest {
         warmUp.round();
         assertTrue(warmUp.isOver());
         assertTrue(Files.readString(log).contains("a bug"));
+    }
+
+    private int rounds;
+
+    @ParameterizedTest
+    @CsvSource({"0, 8", "5, 6"})
+    void aSlowHostPractisesEachCaseOnlyOnce(int secondsOfARound, int expected) {
+        var warmUp =
+                new WarmUp(
+                        8,
+                        () -> Instant.ofEpochSecond((long) rounds * secondsOfARound),
+                        _ -> {
+                            rounds++;
+                            return "<transition_graph/>";
+                        },
+                        new PacemakerLog(Optional.empty(), "xen1"));
+        while (!warmUp.isOver()) warmUp.round();
+        assertEquals(expected, rounds);
     }
 }
