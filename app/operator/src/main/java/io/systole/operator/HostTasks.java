@@ -18,7 +18,7 @@ import io.systole.model.Policy;
 import io.systole.operator.PeriodicTask.Pause;
 import io.systole.pacemaker.live.FailingTasks;
 import io.systole.pacemaker.live.LiveCluster;
-import io.systole.pacemaker.reports.ReportedPrechecks;
+import io.systole.pacemaker.live.ReportReader;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
@@ -119,13 +119,13 @@ record HostTasks(
     }
 
     private GuestFollower followGuests(FactReporter facts) {
-        var reports = new ReportedPrechecks(tools, clock);
+        var reports = new ReportReader(tools, clock);
         var follower =
                 new GuestFollower(
                         host,
                         cluster,
                         new HelperDefinitions(LocalHypervisor.HELPER, cluster),
-                        vm -> reports.areCopiesEqual(vm, cluster.document()),
+                        vm -> reports.precheckReports(cluster.document()).areCopiesEqual(vm),
                         clock,
                         tasks.task(
                                 TaskFailure.GUESTS,

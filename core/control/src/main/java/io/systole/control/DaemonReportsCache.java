@@ -4,13 +4,16 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.control.quorum.Votes;
 import io.systole.control.report.DaemonReports;
+import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
+import io.systole.control.report.TaskFailure;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.RunOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Caches the [DaemonReports] of a cluster that is costly to query, until they expire or a host joins or leaves.
 public final class DaemonReportsCache {
@@ -56,13 +59,14 @@ public final class DaemonReportsCache {
     private Instant allQueriedAt = Instant.EPOCH;
 
     /// Queries all reports, for a cluster that needs no cache.
-    public static DaemonReports uncached(Cluster cluster) {
+    public static DaemonReports uncached(
+            Cluster cluster, ReportAttributes attributes, List<TaskFailure> failures) {
         return new DaemonReports(
                 cluster.votes(),
                 cluster.fencings(),
                 cluster.prechecks(),
-                cluster.reportAttributes(),
-                cluster.failures(),
+                attributes,
+                failures,
                 cluster.runCommand());
     }
 
@@ -72,7 +76,10 @@ public final class DaemonReportsCache {
     }
 
     /// Returns the same instance for as long as nothing has changed, which makes comparisons cheap.
-    public synchronized DaemonReports of(Cluster cluster, Instant now) {
+    ///
+    /// @param ofHosts queries the part that [DaemonReports#ofHosts] has
+    public synchronized DaemonReports of(
+            Cluster cluster, Instant now, Supplier<DaemonReports> ofHosts) {
         Element document = cluster.document();
         if (document != seen) {
             var present = Circumstances.of(document);
@@ -85,15 +92,16 @@ public final class DaemonReportsCache {
         boolean isNew = queriedAt.equals(Instant.EPOCH);
         boolean queriesAll = circumstances.isWaiting || isOlder(allQueriedAt, STEADY, now);
         boolean areVotesSteady = reports.votes().filter(Votes::areAllFromMembers).isPresent();
+        DaemonReports hosts = ofHosts.get();
         var latest =
                 new DaemonReports(
                         queriesAll || !areVotesSteady ? cluster.votes() : reports.votes(),
                         queriesAll || reports.fenceHistory() instanceof Reported.Unknown
                                 ? cluster.fencings()
                                 : reports.fenceHistory(),
-                        cluster.prechecks(),
-                        cluster.reportAttributes(),
-                        cluster.failures(),
+                        hosts.prechecks(),
+                        hosts.attributes(),
+                        hosts.failures(),
                         circumstances.hasCommand ? cluster.runCommand() : RunCommandState.UNKNOWN);
         if (!latest.equals(reports)) reports = latest;
         queriedAt = now;

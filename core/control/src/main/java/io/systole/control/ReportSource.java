@@ -5,8 +5,6 @@ import io.systole.control.report.DaemonReports;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
-import io.systole.control.report.ReportAttributes;
-import io.systole.control.report.TaskFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,13 +20,7 @@ public interface ReportSource {
     /// Returns Corosync's votes, or nothing if Corosync can't be queried.
     Optional<Votes> votes();
 
-    /// Returns the node attributes with the reports of all [ReportAttributes#TYPES].
-    ReportAttributes reportAttributes();
-
-    /// Returns the tasks that currently fail in the hosts' `systoled`.
-    List<TaskFailure> failures();
-
-    /// Returns the results of the hosts' latest migration prechecks, which may be minutes old.
+    /// Returns the results of the hosts' latest migration prechecks, which may be minutes old. Unlike [#reports] it is never cached.
     HostPrechecks prechecks();
 
     /// Requests new migration prechecks from all hosts, and waits up to 5 s for the results.

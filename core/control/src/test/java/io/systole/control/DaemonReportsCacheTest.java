@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.systole.cib.document.Element;
 import io.systole.control.quorum.Votes;
+import io.systole.control.report.DaemonReports;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
@@ -40,8 +41,6 @@ class DaemonReportsCacheTest {
                                     case "votes" -> Optional.of(votes);
                                     case "fencings" -> new Reported.Known<>(List.of());
                                     case "prechecks" -> HostPrechecks.NONE;
-                                    case "reportAttributes" -> ReportAttributes.NONE;
-                                    case "failures" -> List.of();
                                     default ->
                                             InvocationHandler.invokeDefault(
                                                     proxy, method, arguments);
@@ -78,11 +77,17 @@ class DaemonReportsCacheTest {
                                                 "member")));
     }
 
+    private DaemonReports reportsAt(int second) {
+        return cache.of(
+                cluster,
+                NOON.plusSeconds(second),
+                () -> DaemonReports.ofHosts(cluster.prechecks(), ReportAttributes.NONE, List.of()));
+    }
+
     /// How often the checks, the votes and the fence history are asked for, if the reports are needed each second.
     private List<Integer> askedDuring(int from, int until) {
         asked.clear();
-        for (int second = from; second < until; second++)
-            cache.of(cluster, NOON.plusSeconds(second));
+        for (int second = from; second < until; second++) reportsAt(second);
         return Stream.of("prechecks", "votes", "fencings")
                 .map(it -> Collections.frequency(asked, it))
                 .toList();
@@ -92,9 +97,7 @@ class DaemonReportsCacheTest {
     void atRestWhatCostsAProgramIsAskedSeldom() {
         assertEquals(List.of(2, 2, 2), askedDuring(0, 20));
         assertEquals(List.of(8, 1, 1), askedDuring(20, 150));
-        assertSame(
-                cache.of(cluster, NOON.plusSeconds(150)),
-                cache.of(cluster, NOON.plusSeconds(1000)));
+        assertSame(reportsAt(150), reportsAt(1000));
     }
 
     @Test

@@ -54,12 +54,7 @@ final class FakeCluster implements Cluster, PastCibs {
 
     @Override
     public DaemonReports reports() {
-        return DaemonReportsCache.uncached(this);
-    }
-
-    @Override
-    public ReportAttributes reportAttributes() {
-        return attributes;
+        return DaemonReportsCache.uncached(this, attributes, failures);
     }
 
     @Override
@@ -69,11 +64,6 @@ final class FakeCluster implements Cluster, PastCibs {
 
     @Override
     public void repeatPrechecks() {}
-
-    @Override
-    public List<TaskFailure> failures() {
-        return failures;
-    }
 
     @Override
     public Map<String, MigrationProgress> migrations() {

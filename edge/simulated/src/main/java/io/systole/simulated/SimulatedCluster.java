@@ -19,7 +19,6 @@ import io.systole.control.report.PastFencing;
 import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
-import io.systole.control.report.TaskFailure;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -326,20 +325,13 @@ public final class SimulatedCluster implements Cluster {
 
     @Override
     public DaemonReports reports() {
-        return DaemonReportsCache.uncached(this);
+        return DaemonReportsCache.uncached(this, reportAttributes(), List.of());
     }
 
-    @Override
     public ReportAttributes reportAttributes() {
         return daemons.isPresent()
                 ? ReportAttributes.ofLoads(load.reports())
                 : ReportAttributes.NONE;
-    }
-
-    /// The simulated daemons never fail.
-    @Override
-    public List<TaskFailure> failures() {
-        return List.of();
     }
 
     /// Only Xen leaves domains behind, and that is not simulated.

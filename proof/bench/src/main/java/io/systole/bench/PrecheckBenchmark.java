@@ -13,7 +13,7 @@ import io.systole.host.migration.PrecheckRunner;
 import io.systole.host.ssh.SshHosts;
 import io.systole.host.xen.Xl;
 import io.systole.model.NodeName;
-import io.systole.pacemaker.reports.ReportedPrechecks;
+import io.systole.pacemaker.live.ReportReader;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import java.io.IOException;
@@ -114,7 +114,7 @@ public final class PrecheckBenchmark implements TaskStatus {
             millis.add((System.nanoTime() - began) / 1_000_000);
         }
         HostPrechecks checks =
-                new ReportedPrechecks(tools, InstantSource.system()).of(cluster.document());
+                new ReportReader(tools, InstantSource.system()).prechecks(cluster.document());
         String report = attributes.getOrDefault("systole-checks", "");
         System.out.printf(
                 "median %d ms, slowest %d ms, of which %d ms polling; %d definitions in a report of %d bytes; %d checks missed%n",

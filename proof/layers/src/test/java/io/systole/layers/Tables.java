@@ -118,7 +118,7 @@ final class Tables {
                             quorum     |
                             definition |
                             edit       | secret
-                            report     | quorum
+                            report     | quorum edit
                             view       | quorum edit report
                             workflow   | secret quorum edit report view
                             .          | quorum definition edit report view workflow
@@ -152,8 +152,7 @@ final class Tables {
                             tools    | libqb wire
                             handover | tools
                             watch    | libqb wire
-                            reports  | tools handover
-                            live     | libqb wire tools watch reports
+                            live     | libqb wire tools watch
                             journal  | watch
                             """),
                     Table.of(
@@ -223,7 +222,7 @@ final class Tables {
                     simulator  | . remedy audit
                     control    | . secret quorum definition edit report view workflow access text xen migration facts history replication load status why vm request plan execution comparison review diagnosis balance output
                     http       | . json client
-                    pacemaker  | libqb wire archive tools handover watch reports live journal
+                    pacemaker  | libqb wire archive tools handover watch live journal
                     host       | files protocol ssh xen facts definition migration helper
                     """);
 

@@ -6,6 +6,7 @@ import io.systole.cli.scheduler.SchedulerCommand;
 import io.systole.control.diagnosis.InstalledScheduler;
 import io.systole.control.execution.ClusterTime;
 import io.systole.control.execution.OperatedCluster;
+import io.systole.control.report.HostSignals;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
 import io.systole.host.ssh.SshHosts;
@@ -13,7 +14,6 @@ import io.systole.http.client.LocalServer;
 import io.systole.http.client.OutputRequest;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.pacemaker.handover.Handover;
 import io.systole.pacemaker.live.LiveCluster;
 import io.systole.pacemaker.tools.ClusterNode;
 import io.systole.pacemaker.tools.PacemakerTools;
@@ -76,7 +76,8 @@ public final class LiveAccess implements ClusterAccess {
 
     private boolean isStockDeciding() throws ToolException {
         var dc = tools.nodes().stream().filter(ClusterNode::isDc).findFirst();
-        return dc.isPresent() && !tools.attribute(Handover.ATTRIBUTE).containsKey(dc.get().name());
+        return dc.isPresent()
+                && !tools.reports(HostSignals.SCHEDULER).containsKey(new NodeName(dc.get().name()));
     }
 
     @Override
@@ -100,14 +101,15 @@ public final class LiveAccess implements ClusterAccess {
     @Override
     public Reported<List<InstalledScheduler>> schedulers() {
         try {
-            var versions = tools.attribute(Handover.ATTRIBUTE);
+            var versions = tools.reports(HostSignals.SCHEDULER);
             return new Reported.Known<>(
                     tools.nodes().stream()
                             .filter(ClusterNode::isOnline)
                             .map(node ->
                                     new InstalledScheduler(
                                             new NodeName(node.name()),
-                                            Optional.ofNullable(versions.get(node.name()))))
+                                            Optional.ofNullable(
+                                                    versions.get(new NodeName(node.name())))))
                             .toList());
         } catch (ToolException unknown) {
             return new Reported.Unknown<>(unknown.getMessage());

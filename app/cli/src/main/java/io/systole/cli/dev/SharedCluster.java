@@ -11,10 +11,8 @@ import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
-import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
-import io.systole.control.report.TaskFailure;
 import io.systole.model.NodeName;
 import io.systole.simulated.SimulatedCluster;
 import java.time.Duration;
@@ -117,17 +115,7 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
 
     @Override
     public DaemonReports reports() {
-        return DaemonReportsCache.uncached(this);
-    }
-
-    @Override
-    public ReportAttributes reportAttributes() {
-        return withLock(cluster::reportAttributes);
-    }
-
-    @Override
-    public List<TaskFailure> failures() {
-        return withLock(cluster::failures);
+        return DaemonReportsCache.uncached(this, withLock(cluster::reportAttributes), List.of());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.systole.operator.peer;
 
+import io.systole.control.report.ReportType;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
@@ -12,7 +13,8 @@ import java.util.TreeMap;
 /// Announces this `systoled` to the other hosts, and finds their daemons. Each daemon publishes `ADDRESS FINGERPRINT` in a node
 /// attribute. Pacemaker logs the value, so it must hold no secret.
 public final class Peers {
-    private static final String ATTRIBUTE = "systoled";
+    private static final ReportType<Peer> TYPE =
+            new ReportType<>("systoled", Peers::read, it -> it.address() + " " + it.fingerprint());
 
     /// The address of a daemon that sends requests but can't be reached itself.
     private static final String UNREACHABLE = "-";
@@ -25,33 +27,33 @@ public final class Peers {
 
     /// Publishes this daemon's identity, which lasts until Pacemaker stops on this host.
     public void announce(Identity self) throws ToolException, GeneralSecurityException {
-        tools.setPrivateAttribute(
-                ATTRIBUTE,
-                self.address().orElse(UNREACHABLE) + " " + self.certificate().fingerprint());
+        tools.publish(
+                TYPE,
+                new Peer(
+                        self.address().orElse(UNREACHABLE),
+                        self.certificate().fingerprint(),
+                        Optional.empty()));
     }
 
     /// Returns the reachable daemons of the other hosts.
     public Map<NodeName, Peer> others(NodeName thisHost) throws ToolException {
         var others = new TreeMap<NodeName, Peer>(Comparator.comparing(NodeName::value));
-        tools.attribute(ATTRIBUTE)
-                .forEach((host, text) -> {
-                    if (!thisHost.isSame(host))
-                        read(host, text)
-                                .filter(peer -> !peer.address().equals(UNREACHABLE))
-                                .ifPresent(peer -> others.put(new NodeName(host), peer));
-                });
+        others.putAll(tools.reports(TYPE));
+        others.entrySet()
+                .removeIf(it ->
+                        thisHost.isSame(it.getKey().value())
+                                || it.getValue().address().equals(UNREACHABLE));
         return others;
     }
 
     /// Returns whether a host of the cluster has published this fingerprint.
     boolean knows(String fingerprint) throws ToolException {
-        return tools.attribute(ATTRIBUTE).entrySet().stream()
-                .flatMap(it -> read(it.getKey(), it.getValue()).stream())
+        return tools.reports(TYPE).values().stream()
                 .anyMatch(peer -> peer.fingerprint().equals(fingerprint));
     }
 
     /// Returns empty for an unknown format, which another version may have written.
-    private static Optional<Peer> read(String host, String text) {
+    private static Optional<Peer> read(NodeName host, String text) {
         String[] words = text.split(" ", -1);
         if (words.length != 2 && words.length != 3) return Optional.empty();
         String address = words[0].startsWith(":") ? host + words[0] : words[0];

@@ -28,6 +28,13 @@ public record DaemonReports(
                 RunCommandState.UNKNOWN);
     }
 
+    /// Returns only what the hosts' `systoled` report. `DaemonReportsCache` adds the rest.
+    public static DaemonReports ofHosts(
+            HostPrechecks prechecks, ReportAttributes attributes, List<TaskFailure> failures) {
+        return new DaemonReports(
+                NONE.votes, NONE.fenceHistory, prechecks, attributes, failures, NONE.runCommand);
+    }
+
     /// Returns the reports of a cluster that can't be queried.
     public static DaemonReports unknown(String cause, String advice) {
         var failure = TaskFailure.ofReports(cause, advice);

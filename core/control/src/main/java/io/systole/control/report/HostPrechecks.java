@@ -34,7 +34,7 @@ public record HostPrechecks(
                         Optional.empty(),
                         List.of(),
                         Optional.empty(),
-                        error);
+                        error.replaceFirst("\\.$", ""));
         return new HostPrechecks(
                 List.of(), Map.of(), List.of(), List.of(all), List.of(), List.of());
     }

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 public record LoadReport(
         NodeName host, Instant at, long minutes, Amount capacity, Amount other, List<Vm> vms) {
     public static final ReportType<LoadReport> TYPE =
-            new ReportType<>(
-                    "systole-load", Duration.ofMinutes(3), LoadReport::parse, LoadReport::at);
+            new ReportType<>("systole-load", LoadReport::parse, LoadReport::format)
+                    .expiringAfter(Duration.ofMinutes(3), LoadReport::at);
 
     /// The age at which a report is published again even without a change. With a sample each minute, every second sample is
     /// published. A longer interval would let the report expire.

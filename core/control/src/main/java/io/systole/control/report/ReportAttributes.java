@@ -1,5 +1,7 @@
 package io.systole.control.report;
 
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.List;
@@ -9,12 +11,11 @@ import java.util.TreeMap;
 
 /// The private node attributes that carry the hosts' reports, still as text.
 ///
-/// Clusters and the API pass them on without knowing their formats, so a new report only needs an entry in [#TYPES].
-/// `Snapshot.hostReports` reads them.
-///
 /// @param values by the name of the attribute, then by the name of the host
 /// @param error  why the attributes could not be read
 public record ReportAttributes(Map<String, Map<String, String>> values, Optional<String> error) {
+    /// The reports that each snapshot has. Clusters and the API pass them on without knowing their formats, and every user of the
+    /// API can read them.
     public static final List<ReportType<?>> TYPES = List.of(LoadReport.TYPE);
 
     /// For a saved CIB, or a simulated cluster without daemons.
@@ -33,6 +34,26 @@ public record ReportAttributes(Map<String, Map<String, String>> values, Optional
 
     public <T> HostReport<T> read(ReportType<T> type, NodeName host, Instant now) {
         if (error.isPresent()) return new HostReport.Unknown<>(host, error.get());
-        return type.read(host, values.getOrDefault(type.attribute(), Map.of()), now);
+        String text =
+                values.getOrDefault(type.attribute(), Map.of()).getOrDefault(host.value(), "");
+        return type.parser()
+                .apply(host, text)
+                .map(it -> type.withAge(host, it, now))
+                .orElseGet(() -> new HostReport.Unknown<>(host, "systoled has not reported"));
+    }
+
+    /// Returns the report of each cluster node that is online.
+    public <T> List<HostReport<T>> read(ReportType<T> type, Element document, Instant now) {
+        return CibValues.clusterNodes(document).keySet().stream()
+                .filter(host -> CibValues.isOnline(document, host))
+                .map(host -> read(type, host, now))
+                .toList();
+    }
+
+    /// Returns only the attributes of [#TYPES].
+    public ReportAttributes passedOn() {
+        var kept = new TreeMap<>(values);
+        kept.keySet().retainAll(TYPES.stream().map(ReportType::attribute).toList());
+        return new ReportAttributes(kept, error);
     }
 }

@@ -85,10 +85,7 @@ public final class Snapshot {
 
     /// Returns the report of this type from each cluster node that is online.
     public <T> List<HostReport<T>> hostReports(ReportType<T> type) {
-        return clusterNodes().stream()
-                .filter(host -> CibValues.isOnline(document, host))
-                .map(host -> reports.attributes().read(type, host, now))
-                .toList();
+        return reports.attributes().read(type, document, now);
     }
 
     public synchronized Cib cib() {

@@ -1,9 +1,9 @@
 package io.systole.host.migration;
 
 import io.systole.control.definition.Definition;
+import io.systole.control.migration.PrecheckReport;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.host.files.FileStamp;
-import io.systole.pacemaker.reports.PrecheckReport;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
@@ -94,7 +94,8 @@ final class DomainNames {
     private void readReport() {
         try {
             String text =
-                    tools.attribute(PrecheckReport.ATTRIBUTE).getOrDefault(tools.thisNode(), "");
+                    tools.attribute(PrecheckReport.TYPE.attribute())
+                            .getOrDefault(tools.thisNode(), "");
             for (var report : PrecheckReport.parse(text).stream().toList())
                 for (PrecheckResult result : report.results())
                     if (result instanceof PrecheckResult.Defined it && !it.domain().isEmpty())

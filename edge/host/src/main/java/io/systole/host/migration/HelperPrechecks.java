@@ -1,11 +1,11 @@
 package io.systole.host.migration;
 
 import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.PrecheckFormat;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MissedPrecheck.Reason;
 import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
-import io.systole.pacemaker.reports.PrecheckFormat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

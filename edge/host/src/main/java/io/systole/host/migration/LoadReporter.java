@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /// A task of `systoled` that measures the load of this host and its VMs, and publishes it in a private node attribute for load
 /// balancing. Not thread-safe.
@@ -112,7 +113,7 @@ public final class LoadReporter {
         LoadReport report = measured.get();
         if (published.stream()
                 .noneMatch(it -> it.host().equals(host) && it.canSubstituteFor(report)))
-            tools.setPrivateAttribute(LoadReport.TYPE.attribute(), report.format());
+            tools.publish(LoadReport.TYPE, report);
         hasReported = true;
     }
 
@@ -123,9 +124,9 @@ public final class LoadReporter {
 
     private static List<LoadReport> read(PacemakerTools tools, Element document)
             throws ToolException {
-        Map<String, String> texts = tools.attribute(LoadReport.TYPE.attribute());
+        Map<NodeName, LoadReport> reports = tools.reports(LoadReport.TYPE);
         return CibValues.clusterNodes(document).keySet().stream()
-                .flatMap(it -> LoadReport.parse(it, texts.getOrDefault(it.value(), "")).stream())
+                .flatMap(it -> Stream.ofNullable(reports.get(it)))
                 .toList();
     }
 }

@@ -7,7 +7,6 @@ import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
-import io.systole.pacemaker.reports.MigrationProgressFormat;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.time.Duration;
@@ -55,8 +54,7 @@ public final class MigrationReporter {
         boolean isRecent = Duration.between(publishedAt, now.now()).abs().compareTo(INTERVAL) < 0;
         if (progress.keySet().equals(published) && (progress.isEmpty() || isRecent)) return;
         try {
-            tools.setPrivateAttribute(
-                    MigrationProgressFormat.ATTRIBUTE, MigrationProgressFormat.write(progress));
+            tools.publish(MigrationProgress.TYPE, progress);
             published = progress.keySet();
             publishedAt = now.now();
         } catch (ToolException failure) {

@@ -6,7 +6,9 @@ import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.facts.DefectFinder;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.PrecheckPolicy;
+import io.systole.control.migration.PrecheckReport;
 import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.HostSignals;
 import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.MissedPrecheck.Reason;
 import io.systole.control.report.TaskStatus;
@@ -17,7 +19,6 @@ import io.systole.host.facts.FactReporter;
 import io.systole.host.protocol.ConfigurationToken;
 import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
-import io.systole.pacemaker.reports.PrecheckReport;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
@@ -135,7 +136,10 @@ public final class PrecheckRunner {
         Snapshot now = cluster.get();
         try {
             if (!CibValues.hasJoined(now.document(), host)) forget();
-            else update(now, PrecheckReport.highestRequest(tools));
+            else
+                update(
+                        now,
+                        PrecheckReport.highestRequest(tools.reports(HostSignals.CHECK_REQUEST)));
         } catch (ToolException | IOException failure) {
             status.failed(
                     "The checks before migrations can't be reported (%s)."
@@ -193,12 +197,11 @@ public final class PrecheckRunner {
         results.addAll(tested);
         results.addAll(reportedFindings);
         var report = new PrecheckReport(now.now(), request, boot(), results);
-        String text = report.format();
-        tools.setPrivateAttribute(PrecheckReport.ATTRIBUTE, text);
-        if (published.isEmpty() && tools.attribute(PrecheckReport.ENDED).containsKey(host.value()))
-            tools.setPrivateAttribute(PrecheckReport.ENDED, "");
+        tools.publish(PrecheckReport.TYPE, report);
+        if (published.isEmpty() && tools.reports(HostSignals.ENDED).containsKey(host))
+            tools.withdraw(HostSignals.ENDED);
         published = Optional.of(report);
-        return PrecheckReport.parse(text).orElse(report);
+        return PrecheckReport.parse(report.format()).orElse(report);
     }
 
     /// Logs each cause of a missed precheck once while it lasts. The task's status logs a failure of the helper.
@@ -274,11 +277,8 @@ public final class PrecheckRunner {
     private List<PrecheckResult> files(Snapshot now) throws ToolException {
         var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
         if (!vms.isEmpty())
-            tools.attribute(PrecheckReport.ATTRIBUTE)
-                    .forEach((other, text) ->
-                            PrecheckReport.parse(text)
-                                    .ifPresent(
-                                            it -> results.put(new NodeName(other), it.results())));
+            tools.reports(PrecheckReport.TYPE)
+                    .forEach((other, it) -> results.put(other, it.results()));
         results.put(host, checkFiles(now));
         if (facts.checked(now, vms, results)) {
             results.put(host, checkFiles(now));

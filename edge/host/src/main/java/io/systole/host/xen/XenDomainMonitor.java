@@ -7,11 +7,11 @@ import io.systole.control.xen.LeftoverRemoval;
 import io.systole.control.xen.XenDomain;
 import io.systole.control.xen.XenDomainFilter;
 import io.systole.control.xen.XenDomainReport;
+import io.systole.control.xen.XenPollSchedule;
 import io.systole.control.xen.XenProblems;
+import io.systole.control.xen.XenReport;
 import io.systole.control.xen.XenResources;
 import io.systole.model.NodeName;
-import io.systole.pacemaker.reports.XenPollSchedule;
-import io.systole.pacemaker.reports.XenReportFormat;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
@@ -90,12 +90,12 @@ public final class XenDomainMonitor {
     private List<XenDomainReport> poll(NodeName thisHost) throws IOException, ToolException {
         // Read the other hosts' reports before listing the domains. This host's report confirms a
         // guest's state to them, so it must be newer than theirs.
-        Map<String, String> texts = tools.attribute(XenReportFormat.ATTRIBUTE);
-        List<XenDomainReport> received = XenReportFormat.read(texts, clock.instant());
+        Map<NodeName, XenReport> published = tools.reports(XenReport.TYPE);
+        List<XenDomainReport> received = XenReport.current(published, clock.instant());
         List<XenDomainReport> own = ownReports(thisHost, received);
-        String text = XenReportFormat.write(own, clock.instant());
-        if (!text.equals(texts.getOrDefault(thisHost.value(), "")))
-            tools.setPrivateAttribute(XenReportFormat.ATTRIBUTE, text);
+        var report = new XenReport(clock.instant(), own);
+        if (XenReport.TYPE.isNew(thisHost, report, published))
+            tools.publish(XenReport.TYPE, report);
         var all = new ArrayList<>(own);
         received.stream().filter(it -> !thisHost.isSame(it.host().value())).forEach(all::add);
         return all;

@@ -13,7 +13,6 @@ import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.live.FailingTasks;
-import io.systole.pacemaker.reports.PrecheckReport;
 import io.systole.pacemaker.tools.Programs.Result;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
@@ -324,7 +323,7 @@ class LoadReporterTest {
 
     @Test
     void aDomainWithAnUnreadableXmlIsFoundByTheCheckReport() throws IOException {
-        attributes.put(PrecheckReport.ATTRIBUTE, "1 0 boot|db defines 1 database");
+        attributes.put("systole-checks", "1 0 boot|db defines 1 database");
         start("db", 8).domain = "database";
         sample(3);
         assertEquals(8, report().vms().getFirst().demand().cores());

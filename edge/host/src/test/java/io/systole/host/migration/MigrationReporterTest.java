@@ -13,7 +13,7 @@ import io.systole.control.view.Snapshot;
 import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.pacemaker.reports.ReportedMigrations;
+import io.systole.pacemaker.live.ReportReader;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
@@ -134,7 +134,8 @@ class MigrationReporterTest {
     }
 
     private Map<String, MigrationProgress> seen(Snapshot cluster) {
-        return new ReportedMigrations(new PacemakerTools(this::run)).of(cluster.document());
+        return new ReportReader(new PacemakerTools(this::run), cluster::now)
+                .migrations(cluster.document());
     }
 
     /// The first answer may come too late on a busy machine.

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.migration.PrecheckReport;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.MissedPrecheck;
@@ -19,8 +20,7 @@ import io.systole.host.protocol.RootHelper;
 import io.systole.host.xen.Xl;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.pacemaker.reports.PrecheckReport;
-import io.systole.pacemaker.reports.ReportedPrechecks;
+import io.systole.pacemaker.live.ReportReader;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import java.io.IOException;
@@ -150,7 +150,7 @@ class PrecheckRunnerTest {
     }
 
     private HostPrechecks checks() {
-        return new ReportedPrechecks(tools("kvm1"), () -> now).of(document);
+        return new ReportReader(tools("kvm1"), () -> now).prechecks(document);
     }
 
     /// None of them may refuse the drain.
@@ -231,13 +231,13 @@ class PrecheckRunnerTest {
                 Files.readString(StandIns.SCRIPTS.resolve("systoled.service"))
                         .contains(
                                 "--private --name "
-                                        + PrecheckReport.ENDED
+                                        + "systole-ended"
                                         + " --update \"$$(date +%%s)\""));
         start("kvm1", WELL);
         RootHelper other = answering("defines 2 www", "");
         start("kvm2", other);
         attributes.put(
-                PrecheckReport.ENDED,
+                "systole-ended",
                 new ConcurrentHashMap<>(Map.of("kvm2", "" + now.getEpochSecond())));
         assertEquals(
                 List.of(

@@ -8,8 +8,7 @@ import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.live.FailingTasks;
-import io.systole.pacemaker.reports.ReportedXenDomains;
-import io.systole.pacemaker.reports.XenReportFormat;
+import io.systole.pacemaker.live.ReportReader;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.Programs.Result;
@@ -118,7 +117,7 @@ class XenDomainMonitorTest {
     }
 
     private List<String> reported() {
-        return new ReportedXenDomains(xen1.tools, () -> now)
+        return new ReportReader(xen1.tools, () -> now)
                 .leftovers(document).stream().map(LeftoverDomain::sentence).toList();
     }
 
@@ -265,12 +264,9 @@ class XenDomainMonitorTest {
                         new Programs.Result(
                                 isDown.get() ? 102 : 0,
                                 "name=\"a\" host=\"xen2\" value=\"%s\""
-                                        .formatted(
-                                                xen2.tools
-                                                        .attribute(XenReportFormat.ATTRIBUTE)
-                                                        .get("xen2")),
+                                        .formatted(xen2.tools.attribute("systole-xen").get("xen2")),
                                 ""));
-        var reported = new ReportedXenDomains(tools, () -> now);
+        var reported = new ReportReader(tools, () -> now);
         assertEquals(1, reported.leftovers(document).size());
         isDown.set(true);
         now = now.plusSeconds(5);

@@ -68,7 +68,7 @@ record QueryRoutes(
                         "/v1/reports",
                         ReportAttributes.class,
                         "The node attributes with the hosts' reports, for Systole's own commands",
-                        _ -> Data.of(cluster.reportAttributes())),
+                        _ -> Data.of(cluster.reports().attributes())),
                 Route.get(
                         "/v1/doctor",
                         Findings.class,

@@ -279,15 +279,17 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     @Override
     public DaemonReports reports() {
         try {
-            return reports.of(this, Instant.now());
+            return reports.of(
+                    this,
+                    Instant.now(),
+                    () -> DaemonReports.ofHosts(prechecks(), reportAttributes(), failures()));
         } catch (RemoteException e) {
             return DaemonReports.unknown(
                     String.valueOf(e.getMessage()), "Check systoled on that host, or ask another.");
         }
     }
 
-    @Override
-    public ReportAttributes reportAttributes() {
+    private ReportAttributes reportAttributes() {
         try {
             return server.get("/v1/reports", ReportAttributes.class);
         } catch (RemoteException failure) {
@@ -306,7 +308,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         }
     }
 
-    @Override
+    /// Returns the failures in the server's status. They are not cached.
     public List<TaskFailure> failures() {
         record State(List<TaskFailure> failures) {}
         return server.get("/v1/state", State.class).failures();

@@ -5,6 +5,8 @@ import static io.systole.pacemaker.handover.RunningScheduler.Systole;
 import static io.systole.pacemaker.handover.RunningScheduler.Unknown;
 
 import io.systole.control.diagnosis.UnfinishedExchange;
+import io.systole.control.report.HostSignals;
+import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.handover.HandoverResult.Done;
 import io.systole.pacemaker.handover.HandoverResult.Planned;
@@ -29,9 +31,6 @@ import java.util.function.Function;
 /// When the scheduler daemon of the DC is exchanged, the DC's controller restarts and another host becomes DC. For these seconds
 /// the cluster is in maintenance mode. The DC is switched to Systole last, so that the DC changes only once.
 public final class Handover {
-    /// The node attribute by which each running Systole reports its version.
-    public static final String ATTRIBUTE = "systole-scheduler";
-
     /// The node attribute that the script `switch-scheduler` uses as a lock, so that one host is exchanged at a time.
     private static final String TURN = "systole-exchange-turn";
 
@@ -74,7 +73,7 @@ public final class Handover {
 
     public SchedulerStatus status() throws ToolException {
         List<ClusterNode> nodes = cluster.nodes();
-        Map<String, String> versions = cluster.attribute(ATTRIBUTE);
+        Map<NodeName, String> versions = cluster.reports(HostSignals.SCHEDULER);
         return new SchedulerStatus(
                 nodes.stream()
                         .map(node ->
@@ -82,7 +81,8 @@ public final class Handover {
                                         node.name(),
                                         scheduler(
                                                 node,
-                                                Optional.ofNullable(versions.get(node.name()))),
+                                                Optional.ofNullable(
+                                                        versions.get(new NodeName(node.name())))),
                                         node.isDc()))
                         .toList(),
                 cluster.clusterOption(POLICY).flatMap(Policy::named).orElse(Policy.PACEMAKER),
@@ -135,7 +135,8 @@ public final class Handover {
         var postponement = local.useSystole();
         if (postponement.isPresent()) return postponed(postponement.get());
         if (!waiting.isTrueWithin(
-                ANNOUNCEMENT_SECONDS, () -> cluster.attribute(ATTRIBUTE).containsKey(here))) {
+                ANNOUNCEMENT_SECONDS,
+                () -> cluster.reports(HostSignals.SCHEDULER).containsKey(new NodeName(here)))) {
             local.useStock();
             throw new ToolException(
                     Reason.FAILED,

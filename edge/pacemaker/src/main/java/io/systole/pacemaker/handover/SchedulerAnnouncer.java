@@ -1,5 +1,6 @@
 package io.systole.pacemaker.handover;
 
+import io.systole.control.report.HostSignals;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.time.Duration;
@@ -48,7 +49,7 @@ public final class SchedulerAnnouncer {
 
     private void announce() {
         try {
-            cluster.setPrivateAttribute(Handover.ATTRIBUTE, version);
+            cluster.publish(HostSignals.SCHEDULER, version);
             failures = 0;
             announceAfter(REPETITION);
         } catch (ToolException failure) {

@@ -13,18 +13,13 @@ import io.systole.control.quorum.Votes;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.HostSignals;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
-import io.systole.control.report.ReportAttributes;
-import io.systole.control.report.ReportType;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
-import io.systole.control.report.TaskFailure;
 import io.systole.model.NodeName;
-import io.systole.pacemaker.reports.ReportedMigrations;
-import io.systole.pacemaker.reports.ReportedPrechecks;
-import io.systole.pacemaker.reports.ReportedXenDomains;
 import io.systole.pacemaker.tools.CorosyncVotes;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
@@ -37,7 +32,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -63,11 +57,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     private final LatestCib latest = new LatestCib();
     private final PacemakerTools tools = new PacemakerTools(Programs.ofThisHost());
-    private final ReportedMigrations migrations = new ReportedMigrations(tools);
-    private final ReportedXenDomains domains =
-            new ReportedXenDomains(tools, InstantSource.system());
-
-    private final ReportedPrechecks checks = new ReportedPrechecks(tools, InstantSource.system());
+    private final ReportReader reader = new ReportReader(tools, InstantSource.system());
 
     /// Calls the listeners. They may be slow or change the cluster, so the watch's thread does not wait for them.
     private final ExecutorService listenerExecutor =
@@ -237,7 +227,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public DaemonReports reports() {
-        return reports.of(this, Instant.now());
+        return reports.of(this, Instant.now(), () -> reader.reports(document(), problem()));
     }
 
     @Override
@@ -280,47 +270,43 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public Map<String, MigrationProgress> migrations() {
-        return migrations.of(document());
+        return reader.migrations(document());
     }
 
     @Override
     public HostPrechecks prechecks() {
-        return checks.of(document());
-    }
-
-    @Override
-    public ReportAttributes reportAttributes() {
-        try {
-            var values = new TreeMap<String, Map<String, String>>();
-            for (ReportType<?> type : ReportAttributes.TYPES)
-                values.put(type.attribute(), tools.attribute(type.attribute()));
-            return new ReportAttributes(values, Optional.empty());
-        } catch (ToolException unknown) {
-            return ReportAttributes.unreadable(unknown.getMessage());
-        }
-    }
-
-    @Override
-    public List<TaskFailure> failures() {
-        return FailingTasks.of(tools, document(), problem());
+        return reader.prechecks(document());
     }
 
     @Override
     public void repeatPrechecks() throws InterruptedException {
-        checks.repeat(document());
+        reader.repeatPrechecks(document());
         reports.clear();
     }
 
     @Override
     public RunCommandState runCommand() {
-        return RunLeases.read(tools, Instant.now());
+        try {
+            Instant renewed =
+                    tools.reports(HostSignals.RUN_COMMAND).values().stream()
+                            .max(Instant::compareTo)
+                            .orElse(Instant.EPOCH);
+            return RunCommandState.of(renewed, Instant.now());
+        } catch (ToolException unknown) {
+            return RunCommandState.UNKNOWN;
+        }
     }
 
     @Override
     public boolean leaseRun(boolean isHeld) {
-        boolean isWritten = RunLeases.write(tools, isHeld ? Instant.now() : Instant.EPOCH);
-        reports.clear();
-        return isWritten;
+        try {
+            tools.publish(HostSignals.RUN_COMMAND, isHeld ? Instant.now() : Instant.EPOCH);
+            return true;
+        } catch (ToolException notAllowed) {
+            return false;
+        } finally {
+            reports.clear();
+        }
     }
 
     @Override
@@ -344,7 +330,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public List<LeftoverDomain> leftoverDomains() {
-        return domains.leftovers(document());
+        return reader.leftovers(document());
     }
 
     @FunctionalInterface

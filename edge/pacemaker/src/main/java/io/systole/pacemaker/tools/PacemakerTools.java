@@ -7,6 +7,7 @@ import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.edit.CibValues;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.PastFencing;
+import io.systole.control.report.ReportType;
 import io.systole.control.view.FenceDevices;
 import io.systole.model.NodeName;
 import io.systole.model.PacemakerVersion;
@@ -154,8 +155,21 @@ public final class PacemakerTools {
         return values;
     }
 
-    /// Sets a private attribute of this host. It is not written to the CIB, so it triggers no transition.
-    public void setPrivateAttribute(String name, String value) throws ToolException {
+    /// Returns the hosts' well-formed reports of this type, however old they are.
+    public <T> Map<NodeName, T> reports(ReportType<T> type) throws ToolException {
+        return type.parse(attribute(type.attribute()));
+    }
+
+    /// Publishes a report of this host as a private attribute. That is not written to the CIB, so it triggers no transition.
+    public <T> void publish(ReportType<T> type, T report) throws ToolException {
+        setPrivateAttribute(type.attribute(), type.formatter().apply(report));
+    }
+
+    public void withdraw(ReportType<?> type) throws ToolException {
+        setPrivateAttribute(type.attribute(), "");
+    }
+
+    private void setPrivateAttribute(String name, String value) throws ToolException {
         // Readers see the value at once. The delay only spares a second log line for each change.
         update(value, "--private", "--delay", "1h", "--name", name);
     }

@@ -47,7 +47,7 @@ final class FakeCluster implements Programs {
         return switch (command.getFirst()) {
             case "crm_mon" -> said("<r><nodes>" + node("xen1") + node("xen2") + "</nodes></r>");
             case "crm_node" -> said("xen1");
-            case "attrd_updater" -> said(line.endsWith(Handover.ATTRIBUTE) ? attributes() : "");
+            case "attrd_updater" -> said(line.endsWith("systole-scheduler") ? attributes() : "");
             case "cibadmin" -> said(document());
             case "pacemakerd" -> said("Pacemaker 2.1.5 (Build: a3f44794f94)");
             case "crm_resource" -> {

@@ -28,6 +28,7 @@ import io.systole.pacemaker.tools.ToolException;
 import java.io.StringReader;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,7 @@ class FailingTasksTest {
     private final FailingTasks tasks = new FailingTasks(log::add);
     private final TaskStatus history = tasks.task("history", "Written again.");
     private String attribute = "";
+    private final Map<String, String> others = new HashMap<>();
     private int writes;
     private final PacemakerTools tools =
             new PacemakerTools((_, command) -> {
@@ -57,14 +59,23 @@ class FailingTasksTest {
                     attribute = command.getLast();
                     writes++;
                 }
-                return new Result(0, "name=\"a\" host=\"kvm1\" value=\"" + attribute + "\"", "");
+                String value =
+                        command.contains("systole-failures")
+                                ? attribute
+                                : others.getOrDefault(command.getLast(), "");
+                return new Result(0, "name=\"a\" host=\"kvm1\" value=\"" + value + "\"", "");
             });
+
+    private static List<TaskFailure> failures(
+            PacemakerTools tools, Optional<String> connectionProblem) {
+        return new ReportReader(tools, () -> Instant.ofEpochSecond(2000))
+                .reports(DOCUMENT, connectionProblem)
+                .failures();
+    }
 
     private List<String> published() throws ToolException {
         tasks.publish(HOST, tools);
-        return FailingTasks.of(tools, DOCUMENT, Optional.empty()).stream()
-                .map(TaskFailure::sentence)
-                .toList();
+        return failures(tools, Optional.empty()).stream().map(TaskFailure::sentence).toList();
     }
 
     @Test
@@ -106,11 +117,8 @@ class FailingTasksTest {
     @Test
     void aPacemakerThatCannotBeAskedIsAFailureToo() {
         var broken = new PacemakerTools((_, _) -> new Result(102, "", ""));
-        assertEquals(
-                "reports", FailingTasks.of(broken, DOCUMENT, Optional.empty()).getFirst().task());
-        assertEquals(
-                "connection",
-                FailingTasks.of(tools, DOCUMENT, Optional.of("closed")).getFirst().task());
+        assertEquals("reports", failures(broken, Optional.empty()).getFirst().task());
+        assertEquals("connection", failures(tools, Optional.of("closed")).getFirst().task());
     }
 
     @Test
@@ -123,7 +131,7 @@ class FailingTasksTest {
                         new Reported.Known<>(List.of()),
                         HostPrechecks.NONE,
                         ReportAttributes.NONE,
-                        FailingTasks.of(tools, DOCUMENT, Optional.empty()),
+                        failures(tools, Optional.empty()),
                         RunCommandState.UNKNOWN);
         var snapshot = new Snapshot(DOCUMENT, Instant.EPOCH, _ -> Policy.CONTINUITY, reports);
         var view = ClusterView.of(snapshot);

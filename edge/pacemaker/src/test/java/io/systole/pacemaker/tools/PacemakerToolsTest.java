@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.report.FenceAction;
+import io.systole.control.report.ReportType;
 import io.systole.pacemaker.tools.Programs.Result;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import java.io.IOException;
@@ -63,7 +64,14 @@ class PacemakerToolsTest {
         var failure =
                 assertThrows(
                         ToolException.class,
-                        () -> tools(1, 1).setPrivateAttribute("systole-load", "1 1.00"));
+                        () ->
+                                tools(1, 1)
+                                        .publish(
+                                                new ReportType<String>(
+                                                        "systole-load",
+                                                        (_, text) -> Optional.of(text),
+                                                        it -> it),
+                                                "1 1.00"));
         assertEquals("`attrd_updater` ended with code 1: said why", failure.getMessage());
     }
 

@@ -1,45 +1,37 @@
-package io.systole.pacemaker.reports;
+package io.systole.control.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MissedPrecheck.Reason;
-import io.systole.model.LenientParser;
-import io.systole.pacemaker.tools.PacemakerTools;
-import io.systole.pacemaker.tools.ToolException;
+import io.systole.control.report.ReportType;
+import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The results of one host's migration prechecks, as it publishes them in a private node attribute:
 /// `TIME REQUEST BOOT|web defines 123 www|web file-missing /srv/web.img|db,web unreachable xen2 TEXT|db unchecked files - TEXT`.
 ///
-/// @param request the highest value of [#REQUEST] that the host had seen when it began the prechecks
+/// @param request the highest value of `HostSignals.CHECK_REQUEST` that the host had seen when it began the prechecks
 public record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult> results) {
-    public static final String ATTRIBUTE = "systole-checks";
-
     /// The longest time between two reports of a host.
     public static final Duration INTERVAL = Duration.ofMinutes(10);
 
-    /// The attribute with a counter. Raising it on any host makes all hosts repeat their prechecks.
-    static final String REQUEST = "systole-check-request";
-
-    /// When a host's `systoled` has ended, in seconds since 1970. `systoled.service` sets it, and the next run removes it.
-    public static final String ENDED = "systole-ended";
+    public static final ReportType<PrecheckReport> TYPE =
+            new ReportType<>("systole-checks", (_, text) -> parse(text), PrecheckReport::format)
+                    .expiringAfter(INTERVAL.plusMinutes(5), PrecheckReport::at);
 
     /// In bytes. Linux limits an argument to 128 KiB.
     private static final int MAX_LENGTH = 100_000;
 
-    public static long highestRequest(PacemakerTools tools) throws ToolException {
-        return tools.attribute(REQUEST).values().stream()
-                .mapToLong(it -> LenientParser.integer(it).orElse(0))
-                .max()
-                .orElse(0);
+    public static long highestRequest(Map<NodeName, Long> requests) {
+        return requests.values().stream().max(Long::compare).orElse(0L);
     }
 
     /// Returns whether no connection test is pending, so that no further report follows for the same request.
@@ -48,15 +40,6 @@ public record PrecheckReport(Instant at, long request, String boot, List<Prechec
                 .noneMatch(it ->
                         it instanceof PrecheckResult.Unchecked(_, var reason, _, _)
                                 && reason == Reason.CONNECTION_PENDING);
-    }
-
-    /// @param value the value of [#ENDED]
-    /// @return empty unless the daemon has ended after this report
-    Optional<Instant> ended(String value) {
-        return Optional.of(value)
-                .filter(it -> it.matches("\\d{1,12}"))
-                .map(it -> Instant.ofEpochSecond(Long.parseLong(it)))
-                .filter(it -> !it.isBefore(at));
     }
 
     /// Returns the attribute's value. A value that is too long is truncated and marked as such. The results that prevent a

@@ -1,8 +1,6 @@
-package io.systole.pacemaker.reports;
+package io.systole.control.xen;
 
 import io.systole.cib.document.Element;
-import io.systole.control.xen.XenDomainReport;
-import io.systole.control.xen.XenResources;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

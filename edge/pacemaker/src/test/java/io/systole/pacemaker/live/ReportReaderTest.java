@@ -1,10 +1,11 @@
-package io.systole.pacemaker.reports;
+package io.systole.pacemaker.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.migration.PrecheckReport;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck;
@@ -21,7 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// xen2 has reported that the disk of `web` is missing there.
-class ReportedPrechecksTest {
+class ReportReaderTest {
     private static final Instant REPORTED = Instant.parse("2026-01-05T08:00:00Z");
     private static final PrecheckResult MISSING =
             new PrecheckResult.Lacks("web", MigrationProblem.Kind.FILE_MISSING, "/srv/my web.img");
@@ -37,7 +38,7 @@ class ReportedPrechecksTest {
                     .root();
 
     private final Map<String, String> attributes =
-            new HashMap<>(Map.of(PrecheckReport.ATTRIBUTE, report(0)));
+            new HashMap<>(Map.of("systole-checks", report(0)));
     private Instant now = REPORTED;
     private boolean answers;
 
@@ -45,8 +46,8 @@ class ReportedPrechecksTest {
     private String failing = "";
 
     /// Each call takes two seconds.
-    private final ReportedPrechecks checks =
-            new ReportedPrechecks(
+    private final ReportReader checks =
+            new ReportReader(
                     new PacemakerTools((_, command) -> {
                         now = now.plusSeconds(2);
                         String name = command.get(command.indexOf("--name") + 1);
@@ -54,8 +55,7 @@ class ReportedPrechecksTest {
                         if (command.contains("--update")) attributes.put(name, command.getLast());
                         if (command.contains("--update") && answers)
                             attributes.put(
-                                    PrecheckReport.ATTRIBUTE,
-                                    report(Long.parseLong(command.getLast())));
+                                    "systole-checks", report(Long.parseLong(command.getLast())));
                         return new Programs.Result(
                                 0,
                                 "name=\"%s\" host=\"xen2\" value=\"%s\""
@@ -69,37 +69,39 @@ class ReportedPrechecksTest {
     }
 
     private List<String> findings() {
-        return checks.of(DOCUMENT).problems().stream().map(MigrationProblem::sentence).toList();
+        return checks.prechecks(DOCUMENT).problems().stream()
+                .map(MigrationProblem::sentence)
+                .toList();
     }
 
     private List<MissedPrecheck.Reason> missed() {
-        return checks.of(DOCUMENT).missed().stream().map(MissedPrecheck::reason).toList();
+        return checks.prechecks(DOCUMENT).missed().stream().map(MissedPrecheck::reason).toList();
     }
 
     @Test
     void aHostThatAnswersIsBelieved() throws InterruptedException {
         answers = true;
-        checks.repeat(DOCUMENT);
+        checks.repeatPrechecks(DOCUMENT);
         assertEquals(
                 List.of("web can't migrate to xen2: its disk /srv/my web.img is missing there."),
                 findings());
-        assertEquals(Map.of("xen2", "b00t"), checks.of(DOCUMENT).boots());
+        assertEquals(Map.of("xen2", "b00t"), checks.prechecks(DOCUMENT).boots());
         assertEquals(List.of(), missed());
     }
 
     @Test
     void aLateHostKeepsItsFindings() throws InterruptedException {
-        checks.repeat(DOCUMENT);
+        checks.repeatPrechecks(DOCUMENT);
         assertEquals(1, findings().size());
         assertEquals(
                 "The checks on xen2 are late, so earlier findings are used.",
-                MissedPrecheck.warnings(checks.of(DOCUMENT).missed()).getFirst().sentence());
+                MissedPrecheck.warnings(checks.prechecks(DOCUMENT).missed()).getFirst().sentence());
     }
 
     @Test
     void aFailureOfTheAttributesIsNoPass() throws InterruptedException {
         failing = "--update";
-        checks.repeat(DOCUMENT);
+        checks.repeatPrechecks(DOCUMENT);
         assertEquals(1, findings().size());
         assertEquals(List.of(MissedPrecheck.Reason.NOT_ASKED), missed());
         failing = "--query";
@@ -114,7 +116,7 @@ class ReportedPrechecksTest {
         String text =
                 new PrecheckReport(REPORTED, 0, "b00t", Collections.nCopies(1000, wide)).format();
         assertTrue(text.getBytes(StandardCharsets.UTF_8).length < 128 * 1024);
-        attributes.put(PrecheckReport.ATTRIBUTE, text);
+        attributes.put("systole-checks", text);
         assertEquals(List.of(MissedPrecheck.Reason.TRUNCATED), missed());
     }
 
@@ -125,9 +127,9 @@ class ReportedPrechecksTest {
         assertEquals(List.of(MissedPrecheck.Reason.NO_REPORT), missed());
 
         now = REPORTED;
-        attributes.put(PrecheckReport.ATTRIBUTE, "soon 0 b00t|web file-missing /a");
+        attributes.put("systole-checks", "soon 0 b00t|web file-missing /a");
         assertEquals(List.of(), findings());
-        attributes.put(PrecheckReport.ATTRIBUTE, report(0) + "||web|web cpu-differs x");
+        attributes.put("systole-checks", report(0) + "||web|web cpu-differs x");
         assertEquals(1, findings().size());
     }
 }

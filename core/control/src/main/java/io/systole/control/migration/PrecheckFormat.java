@@ -1,6 +1,5 @@
-package io.systole.pacemaker.reports;
+package io.systole.control.migration;
 
-import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck.Reason;
 import io.systole.control.report.VmFinding;

@@ -1,0 +1,120 @@
+package io.systole.control.migration;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.HostReport;
+import io.systole.control.report.HostSignals;
+import io.systole.control.report.ReportAttributes;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Interprets the [PrecheckReport]s of the online hosts: what they have found, and whether they have answered the latest request.
+///
+/// @param attributes with [PrecheckReport#TYPE] and [HostSignals#ENDED]
+public record PrecheckReports(ReportAttributes attributes, Element document, Instant now) {
+    /// How long a `systoled` that has ended is assumed to be restarting.
+    private static final Duration RESTART = Duration.ofMinutes(1);
+
+    /// How long reports are compared with the number of the latest request. The request counter can fall when a host leaves, so
+    /// after this time a lower number does not prove that a report is late.
+    private static final Duration REQUEST_LIFETIME = Duration.ofMinutes(1);
+
+    /// A request for new prechecks.
+    ///
+    /// @param error why it could not be sent
+    public record Request(long number, Instant at, Optional<String> error) {
+        public static final Request NONE = new Request(0, Instant.EPOCH, Optional.empty());
+    }
+
+    /// Combines the reports. The attributes must also include [HostSignals#SCHEDULER].
+    public HostPrechecks combined(Request latest) {
+        if (attributes.error().isPresent())
+            return HostPrechecks.unreadable(attributes.error().get());
+        var answers = new LinkedHashMap<NodeName, HostPrecheckStatus>();
+        var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
+        var boots = new TreeMap<String, String>();
+        for (HostReport<PrecheckReport> report : reports()) {
+            HostPrecheckStatus answer = answer(report, latest);
+            answers.put(report.host(), answer);
+            if (!answer.results().isEmpty()) results.put(report.host(), answer.results());
+            if (!(answer instanceof HostPrecheckStatus.Ended))
+                report.current().ifPresent(it -> boots.put(report.host().value(), it.boot()));
+        }
+        return new HostPrechecks(
+                PrecheckPolicy.problems(results, document),
+                boots,
+                CibValues.clusterNodes(document).keySet().stream()
+                        .filter(it ->
+                                attributes
+                                        .read(HostSignals.SCHEDULER, it, now)
+                                        .current()
+                                        .isPresent())
+                        .toList(),
+                PrecheckPolicy.missed(answers),
+                PrecheckPolicy.autostarts(results),
+                VmFindings.reported(results, document));
+    }
+
+    /// Returns whether a host that has reported before has yet to answer this request in full.
+    public boolean isAwaited(Request request) {
+        return reports().stream()
+                .anyMatch(it ->
+                        switch (answer(it, request)) {
+                            case HostPrecheckStatus.Late _, HostPrecheckStatus.Restarting _ -> true;
+                            case HostPrecheckStatus.Current _ ->
+                                    !it.current().orElseThrow().isFinal();
+                            case HostPrecheckStatus.NotAsked _,
+                                    HostPrecheckStatus.Ended _,
+                                    HostPrecheckStatus.Missing _ ->
+                                    false;
+                        });
+    }
+
+    /// Returns whether all hosts report the same checksum for a VM's definition; false if that is unknown.
+    public boolean areCopiesEqual(String vm) {
+        return current()
+                        .flatMap(it -> it.results().stream())
+                        .filter(it ->
+                                it instanceof PrecheckResult.Defined && it.resource().equals(vm))
+                        .distinct()
+                        .count()
+                == 1;
+    }
+
+    public Stream<PrecheckReport> current() {
+        return reports().stream().flatMap(it -> it.current().stream());
+    }
+
+    private List<HostReport<PrecheckReport>> reports() {
+        return attributes.read(PrecheckReport.TYPE, document, now);
+    }
+
+    private HostPrecheckStatus answer(HostReport<PrecheckReport> reported, Request request) {
+        if (!(reported instanceof HostReport.Current<PrecheckReport>(var host, var report)))
+            return new HostPrecheckStatus.Missing();
+        List<PrecheckResult> results = report.results();
+        Optional<Instant> ended =
+                attributes
+                        .read(HostSignals.ENDED, host, now)
+                        .current()
+                        .filter(it -> !it.isBefore(report.at()));
+        if (ended.isPresent())
+            return now.isBefore(ended.get().plus(RESTART))
+                    ? new HostPrecheckStatus.Restarting(results)
+                    : new HostPrecheckStatus.Ended(results);
+        if (!now.isBefore(request.at().plus(REQUEST_LIFETIME)))
+            return new HostPrecheckStatus.Current(results);
+        if (request.error().isPresent())
+            return new HostPrecheckStatus.NotAsked(results, request.error().get());
+        return report.request() < request.number()
+                ? new HostPrecheckStatus.Late(results)
+                : new HostPrecheckStatus.Current(results);
+    }
+}

@@ -1,0 +1,178 @@
+package io.systole.pacemaker.live;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
+import io.systole.control.migration.PrecheckReport;
+import io.systole.control.migration.PrecheckReports;
+import io.systole.control.migration.PrecheckReports.Request;
+import io.systole.control.report.DaemonReports;
+import io.systole.control.report.HostPrechecks;
+import io.systole.control.report.HostSignals;
+import io.systole.control.report.LeftoverDomain;
+import io.systole.control.report.MigrationProgress;
+import io.systole.control.report.ReportAttributes;
+import io.systole.control.report.ReportType;
+import io.systole.control.report.TaskFailure;
+import io.systole.control.xen.XenDomainReport;
+import io.systole.control.xen.XenPollSchedule;
+import io.systole.control.xen.XenProblems;
+import io.systole.control.xen.XenReport;
+import io.systole.control.xen.XenResources;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Reads the hosts' reports for a [LiveCluster], and has `control` interpret them. It caches those that are polled. Thread-safe.
+public final class ReportReader {
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration ANSWER_POLL = Duration.ofMillis(250);
+
+    /// How long the progress of migrations is cached. The hosts don't report more often.
+    private static final Duration PROGRESS_LIFETIME = Duration.ofSeconds(1);
+
+    private static final List<ReportType<?>> PRECHECKS =
+            List.of(PrecheckReport.TYPE, HostSignals.ENDED);
+    private static final String ADVICE =
+            "Check `systemctl status pacemaker` on the host that answers.";
+
+    private final PacemakerTools tools;
+    private final InstantSource clock;
+
+    /// The latest request for which [#repeatPrechecks] has finished waiting.
+    private volatile Request latest = Request.NONE;
+
+    private ReportAttributes progress = ReportAttributes.NONE;
+    private Instant progressAt = Instant.EPOCH;
+
+    private final XenPollSchedule schedule = new XenPollSchedule();
+    private List<XenDomainReport> domains = List.of();
+    private List<LeftoverDomain> leftovers = List.of();
+
+    public ReportReader(PacemakerTools tools, InstantSource clock) {
+        this.tools = tools;
+        this.clock = clock;
+    }
+
+    private ReportAttributes query(List<ReportType<?>> types, ReportType<?>... further) {
+        var values = new TreeMap<String, Map<String, String>>();
+        try {
+            for (ReportType<?> type : Stream.concat(types.stream(), Stream.of(further)).toList()) {
+                // The end of a daemon matters only for what it has reported.
+                if (type.equals(HostSignals.ENDED)
+                        && values.values().stream().allMatch(Map::isEmpty)) continue;
+                values.put(type.attribute(), tools.attribute(type.attribute()));
+            }
+            return new ReportAttributes(values, Optional.empty());
+        } catch (ToolException failure) {
+            return ReportAttributes.unreadable(failure.getMessage());
+        }
+    }
+
+    /// Returns the reports that each snapshot has.
+    ///
+    /// @param connectionProblem why the CIB may be out of date
+    public DaemonReports reports(Element document, Optional<String> connectionProblem) {
+        ReportAttributes all =
+                query(
+                        ReportAttributes.TYPES,
+                        TaskFailure.TYPE,
+                        PrecheckReport.TYPE,
+                        HostSignals.ENDED,
+                        HostSignals.SCHEDULER);
+        Instant now = clock.instant();
+        Optional<TaskFailure> unknown =
+                connectionProblem
+                        .map(it -> TaskFailure.ofConnection(it, ADVICE))
+                        .or(() -> all.error().map(it -> TaskFailure.ofReports(it, ADVICE)));
+        return DaemonReports.ofHosts(
+                new PrecheckReports(all, document, now).combined(latest),
+                all.passedOn(),
+                unknown.map(List::of)
+                        .orElseGet(() ->
+                                all.read(TaskFailure.TYPE, document, now).stream()
+                                        .flatMap(it -> it.current().orElse(List.of()).stream())
+                                        .toList()));
+    }
+
+    public PrecheckReports precheckReports(Element document) {
+        return new PrecheckReports(query(PRECHECKS), document, clock.instant());
+    }
+
+    public HostPrechecks prechecks(Element document) {
+        return new PrecheckReports(
+                        query(PRECHECKS, HostSignals.SCHEDULER), document, clock.instant())
+                .combined(latest);
+    }
+
+    /// Requests new prechecks from all hosts, and waits up to 5 s for the hosts that have reported before.
+    public void repeatPrechecks(Element document) throws InterruptedException {
+        Instant began = clock.instant();
+        try {
+            if (readable(document).current().findAny().isEmpty()) return;
+            long number =
+                    PrecheckReport.highestRequest(tools.reports(HostSignals.CHECK_REQUEST)) + 1;
+            var request = new Request(number, began, Optional.empty());
+            tools.publish(HostSignals.CHECK_REQUEST, number);
+            Instant end = clock.instant().plus(ANSWER_TIMEOUT);
+            do Thread.sleep(ANSWER_POLL);
+            while (clock.instant().isBefore(end) && readable(document).isAwaited(request));
+            latest = request;
+        } catch (ToolException failure) {
+            latest =
+                    new Request(
+                            0,
+                            clock.instant(),
+                            Optional.of(failure.getMessage().replaceFirst("\\.$", "")));
+        }
+    }
+
+    private PrecheckReports readable(Element document) throws ToolException {
+        PrecheckReports reports = precheckReports(document);
+        Optional<String> error = reports.attributes().error();
+        if (error.isPresent()) throw new ToolException(ToolException.Reason.FAILED, error.get());
+        return reports;
+    }
+
+    /// Returns the progress by resource. Queries the cluster only while something migrates.
+    public synchronized Map<String, MigrationProgress> migrations(Element document) {
+        var found = new TreeMap<String, MigrationProgress>();
+        for (RecordedMigration it : OperationHistories.of(document).migrations()) {
+            if (!it.isDeparture() || !it.isPending()) continue;
+            if (Duration.between(progressAt, clock.instant()).abs().compareTo(PROGRESS_LIFETIME)
+                    >= 0) {
+                progress = query(List.of(MigrationProgress.TYPE));
+                progressAt = clock.instant();
+            }
+            progress.read(MigrationProgress.TYPE, new NodeName(it.host()), progressAt)
+                    .current()
+                    .map(ofHost -> ofHost.get(it.resource()))
+                    .ifPresent(own -> found.put(it.resource(), own));
+        }
+        return found;
+    }
+
+    public synchronized List<LeftoverDomain> leftovers(Element document) {
+        Instant now = clock.instant();
+        if (!schedule.isDue(document, now)) return leftovers;
+        try {
+            domains = XenReport.current(tools.reports(XenReport.TYPE), now);
+        } catch (ToolException unknown) {
+            // Keep the last reports: a failed query is no all-clear.
+        }
+        leftovers =
+                domains.isEmpty()
+                        ? List.of()
+                        : XenProblems.of(domains, new XenResources(document, now));
+        schedule.polled(now, clock.instant(), domains);
+        return leftovers;
+    }
+}
