@@ -26,7 +26,12 @@ public enum GuestKind {
             "VirtualDomain",
             new GuestTool.Virsh("virsh"),
             List.of(GuestCapability.values()),
-            List.of()),
+            List.of()) {
+        @Override
+        public boolean refusesUnsharedDisks() {
+            return true;
+        }
+    },
     XL(
             "Xen by xl",
             "Xen",
@@ -109,6 +114,11 @@ public enum GuestKind {
     public Optional<String> domain(
             String resource, Map<String, String> parameters, String defined) {
         return Optional.of(defined).filter(it -> !it.isEmpty());
+    }
+
+    /// Returns whether a migration is refused as unsafe if libvirt does not take a disk's storage for shared.
+    public boolean refusesUnsharedDisks() {
+        return false;
     }
 
     /// Returns the type of its resource agent.

@@ -148,7 +148,7 @@ final class StorageLocator {
                                 .formatted(use.source(), vm));
             boolean mayMigrate =
                     definition.canMigrate()
-                            && definition.hypervisor().startsWith("qemu")
+                            && definition.guestKind().refusesUnsharedDisks()
                             && !options.matches(".*--(unsafe|copy-storage).*");
             if (mayMigrate && place.exists() && !place.isSharedForLibvirt())
                 warnings.add(
