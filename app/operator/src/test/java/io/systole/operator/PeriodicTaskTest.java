@@ -42,6 +42,17 @@ class PeriodicTaskTest {
         assertEquals("It works again.", log.getLast());
     }
 
+    @Test
+    void aTaskThatFailsByAnOverloadDoesNotBlameSsh() {
+        new FailingTasks(log::add)
+                .task("definitions", "")
+                .failed(new HostSlowness(2).explain("No answer") + ".", "Check ssh.");
+
+        assertTrue(
+                log.getFirst().startsWith("No answer; this host is overloaded. See with `top`"),
+                log::toString);
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "slow twice,             3, 1000,  1500,  2000",

@@ -3,6 +3,7 @@ package io.systole.pacemaker.live;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.report.TaskStatus;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.HostSlowness;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.util.LinkedHashMap;
@@ -31,7 +32,8 @@ public final class FailingTasks {
     public TaskStatus task(String name, String recovery) {
         return new TaskStatus() {
             @Override
-            public void failed(String problem, String advice) {
+            public void failed(String problem, String usualAdvice) {
+                String advice = HostSlowness.advice(problem, usualAdvice);
                 var entry = new TaskFailure(Optional.empty(), name, problem, advice);
                 synchronized (entries) {
                     if (entry.equals(entries.put(this, entry))) return;
