@@ -10,6 +10,7 @@ import io.systole.control.definition.DomainComparison;
 import io.systole.control.definition.DomainHosts.Verb;
 import io.systole.control.definition.StateCopy;
 import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.replication.WrittenEdit;
 import io.systole.control.view.Snapshot;
 import io.systole.control.vm.VmResources;
 import io.systole.model.NameList;
@@ -72,7 +73,7 @@ final class DefinitionUpdate {
                             .formatted(vm.id(), unmanageable.get()));
             notes.put(
                     vm.id(),
-                    it -> it.withOutdatedDisks(stillOutdated(it, wanted, acceptsOutdated)));
+                    it -> it.withOutdatedDisks(WrittenEdit.stillOutdated(it, wanted, acceptsOutdated)));
             return new Result(
                     wanted,
                     List.of(),
@@ -104,21 +105,7 @@ final class DefinitionUpdate {
                                                 ? "starts without its latest data"
                                                 : "is still not started",
                                         disk.describe()));
-        UnaryOperator<DefinitionNotes> change =
-                it ->
-                        it.withVersion(
-                                        planned.version(),
-                                        planned.lacking().stream()
-                                                .filter(host ->
-                                                        !it.version()
-                                                                        .equals(
-                                                                                Optional.of(
-                                                                                        planned
-                                                                                                .version()))
-                                                                || it.outdatedHosts()
-                                                                        .contains(host))
-                                                .toList())
-                                .withOutdatedDisks(stillOutdated(it, definition, acceptsOutdated));
+        UnaryOperator<DefinitionNotes> change = new WrittenEdit(definition, planned.version(), planned.lacking(), acceptsOutdated)::appliedTo;
         notes.put(vm.id(), change);
         boolean hasOwnDefinition = takeover.isDefinedElsewhere(vm.id());
         boolean isChanged =
@@ -135,13 +122,6 @@ final class DefinitionUpdate {
                         .stream()
                         .toList();
         return new Result(definition, needs, isChanged);
-    }
-
-    private static List<OutdatedDisk> stillOutdated(
-            DefinitionNotes notes, Definition definition, boolean isAccepted) {
-        return notes.outdatedDisks().stream()
-                .filter(it -> !isAccepted && DomainComparison.isOutdated(definition, it))
-                .toList();
     }
 
     List<String> remarks() {

@@ -13,6 +13,7 @@ import io.systole.host.protocol.RootHelper;
 import io.systole.host.ssh.SshHosts;
 import io.systole.host.state.LibvirtHook;
 import io.systole.host.state.StateKeeper;
+import io.systole.control.replication.CopyExchange;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
@@ -187,11 +188,7 @@ public final class HelperService implements RootHelper {
     private List<String> exchange(String verb, ConfiguredVms cluster, Deque<String> words)
             throws IOException {
         var exchange =
-                new CopyExchange(
-                        cluster,
-                        definitions,
-                        hosts.apply(cluster.host),
-                        cluster.storage.on(new LocalFiles(root, mounts)::locate));
+                new CopyExchange(cluster.host, cluster.hosts, hosts.apply(cluster.host), new LocalCopies(definitions, cluster.storage.on(new LocalFiles(root, mounts)::locate)));
         List<NodeName> others =
                 verb.equals("copies")
                         ? List.of()

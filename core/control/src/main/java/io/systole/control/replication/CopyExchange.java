@@ -1,4 +1,4 @@
-package io.systole.host.helper;
+package io.systole.control.replication;
 
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.control.definition.Definition;
@@ -10,8 +10,9 @@ import io.systole.control.definition.DomainHosts.Reply;
 import io.systole.control.definition.DomainHosts.Verb;
 import io.systole.control.definition.PathLocation;
 import io.systole.control.facts.CopyReport;
+import io.systole.control.facts.DefinitionPrecheck;
 import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.vm.StorageResources;
+import io.systole.control.replication.DefinitionHelper.NewVersion;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,100 +23,94 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /// The part of the root helper that fetches copies of VM definitions from other hosts, and pushes new versions to them. A copy is
 /// written only if it [DefinitionCopy#supersedes] the existing one. So a caller that names a wrong version can prevent a write,
 /// but can't force one.
-record CopyExchange(
-        ConfiguredVms cluster,
-        LocalDefinitions definitions,
-        DomainHosts hosts,
-        StorageResources.OnHost storage) {
+///
+/// @param all all hosts of the cluster
+public record CopyExchange(NodeName here, List<NodeName> all, DomainHosts hosts, ThisHost thisHost) {
+    /// What the exchange needs of the host that it runs on.
+    public interface ThisHost {
+        /// Returns empty if the file is missing.
+        Optional<DefinitionCopy> copy(Guest vm) throws IOException;
+
+        /// Returns whether the VM's definition is on shared storage.
+        boolean isShared(Guest vm);
+
+        /// Runs the action for all hosts at once, and returns those for which it has succeeded in time. The others may continue.
+        List<NodeName> inParallel(List<NodeName> hosts, Duration timeout, Predicate<NodeName> action);
+    }
+
     /// The timeout for pushing a new version to a host. A slower host fetches the version later by itself.
     private static final Duration PUSH_TIMEOUT = Duration.ofSeconds(4);
 
-    private Optional<DefinitionCopy> local(Guest vm) throws IOException {
-        return definitions.of(vm).map(LocalDefinitions.Entry::copy);
+    private static String file(Guest vm) {
+        return vm.definition().orElse("");
     }
 
-    CopyReport report(Guest vm, DefinitionVersion current) throws IOException {
-        Optional<DefinitionCopy> copy = local(vm);
+    public CopyReport report(Guest vm, DefinitionVersion current) throws IOException {
+        Optional<DefinitionCopy> copy = thisHost.copy(vm);
         CopyReport.State state = CopyReport.State.of(copy, current);
         return new CopyReport(
                 vm.resource(),
                 state,
-                state != CopyReport.State.CURRENT && isShared(vm),
+                state != CopyReport.State.CURRENT && thisHost.isShared(vm),
                 copy.flatMap(DefinitionCopy::version));
-    }
-
-    private boolean isShared(Guest vm) {
-        return storage.isShared(ConfiguredVms.file(vm));
     }
 
     /// Gets these versions, or later ones, from the first host that has them.
     ///
     /// @return the errors
-    List<String> fetch(Map<Guest, DefinitionVersion> wanted, List<NodeName> sources)
+    public List<String> fetch(Map<Guest, DefinitionVersion> wanted, List<NodeName> sources)
             throws IOException {
         // Skip files on shared storage: while it is not mounted, they would land in the mount
         // point.
-        var open = new ArrayList<>(wanted.keySet().stream().filter(it -> !isShared(it)).toList());
+        var open = new ArrayList<>(wanted.keySet().stream().filter(it -> !thisHost.isShared(it)).toList());
         var errors = new LinkedHashSet<String>();
         for (NodeName source : sources) {
             var calls = new ArrayList<Call>();
             for (Guest vm : open)
                 calls.addAll(
                         List.of(
-                                new Call(Verb.READ_COPY, ConfiguredVms.file(vm)),
-                                new Call(Verb.LOCATE, ConfiguredVms.file(vm))));
+                                new Call(Verb.READ_COPY, file(vm)),
+                                new Call(Verb.LOCATE, file(vm))));
             var replies = hosts.execute(source, calls).iterator();
             var writes = new LinkedHashMap<Guest, Call>();
             for (Guest vm : open) {
                 Reply reply = replies.next();
                 boolean isSharedThere = PathLocation.of(replies.next()).isSharedFileSystem();
                 if (reply.isError()) errors.add(source + ": " + reply.text().strip());
-                Optional<DefinitionCopy> own = local(vm);
+                Optional<DefinitionCopy> own = thisHost.copy(vm);
                 DefinitionCopy.of(reply)
                         .filter(it ->
                                 !isSharedThere
                                         && it.isAtLeast(Objects.requireNonNull(wanted.get(vm)))
                                         && own.map(it::supersedes).orElse(true))
-                        .ifPresent(it -> writes.put(vm, it.write(ConfiguredVms.file(vm), own)));
+                        .ifPresent(it -> writes.put(vm, it.write(file(vm), own)));
             }
-            for (Reply it : hosts.execute(cluster.host, List.copyOf(writes.values())))
+            for (Reply it : hosts.execute(here, List.copyOf(writes.values())))
                 if (!it.isOk()) errors.add(it.text().strip());
             open.removeAll(writes.keySet());
         }
         return List.copyOf(errors);
     }
 
-    /// @param lacking the hosts that don't have the version
-    record NewVersion(DefinitionVersion version, List<NodeName> lacking) {}
-
     /// Writes the next version of the definition on this host and the others. In that version, `devices` have the images that the
     /// running guest uses.
-    NewVersion follow(
+    public NewVersion follow(
             Guest vm,
             DefinitionVersion current,
             Definition guest,
             List<String> devices,
             List<NodeName> others)
             throws IOException {
-        String file = ConfiguredVms.file(vm);
-        if (local(vm).filter(it -> it.isAtLeast(current)).isEmpty())
+        String file = file(vm);
+        if (thisHost.copy(vm).filter(it -> it.isAtLeast(current)).isEmpty())
             fetch(Map.of(vm, current), others);
-        LocalDefinitions.Entry base =
-                definitions
-                        .of(vm)
-                        .filter(it -> it.copy().isAtLeast(current))
-                        .orElseThrow(() ->
-                                new IOException(
-                                        file
-                                                + " is not the current version, or was changed by hand"));
-        Definition definition =
-                base.check().definition().orElseThrow(() -> new IOException(file + " is invalid"));
+        DefinitionCopy base = thisHost.copy(vm).filter(it -> it.isAtLeast(current)).orElseThrow(() -> new IOException(file + " is not the current version, or was changed by hand"));
+        Definition definition = new DefinitionPrecheck(guest.kind(), base.text()).definition().orElseThrow(() -> new IOException(file + " is invalid"));
         String text =
                 DomainEditor.adopting(
                                 definition,
@@ -124,24 +119,15 @@ record CopyExchange(
                         .text();
         DefinitionCopy next =
                 text.equals(definition.text())
-                        ? base.copy()
-                        : DefinitionCopy.next(text, base.copy().versions().stream());
+                        ? base
+                        : DefinitionCopy.next(text, base.versions().stream());
         Reply written =
-                hosts.execute(cluster.host, List.of(next.write(file, Optional.of(base.copy()))))
+                hosts.execute(here, List.of(next.write(file, Optional.of(base))))
                         .getFirst();
         if (!written.isOk()) throw new IOException(written.text().strip());
-        var lacking = new ArrayList<>(isShared(vm) ? List.of() : cluster.hosts);
-        lacking.remove(cluster.host);
-        var pushes = new LinkedHashMap<NodeName, CompletableFuture<Boolean>>();
-        for (NodeName host : others)
-            if (lacking.contains(host))
-                pushes.put(
-                        host,
-                        CompletableFuture.supplyAsync(
-                                        () -> push(next, file, host), Thread::startVirtualThread)
-                                .completeOnTimeout(
-                                        false, PUSH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
-        lacking.removeIf(it -> pushes.containsKey(it) && pushes.get(it).join());
+        var lacking = new ArrayList<>(thisHost.isShared(vm) ? List.of() : all);
+        lacking.remove(here);
+        lacking.removeAll(thisHost.inParallel(others.stream().filter(lacking::contains).toList(), PUSH_TIMEOUT, it -> push(next, file, it)));
         return new NewVersion(next.version().orElseThrow(), lacking);
     }
 
