@@ -16,6 +16,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A *copy* is one resource on one host. During a live migration the copy on the target is paused, and does not count as running.
 public final class ActualResources {
+    /// Follows the lives of the guests.
+    interface Listener {
+        default void starting(String resource, NodeName host) {}
+
+        default void started(String resource, NodeName host) {}
+
+        /// The guest has stopped or migrated away, while its host was up.
+        default void released(String resource) {}
+    }
+
     private sealed interface Copy {
         record Running(Role role, String guest) implements Copy {}
 
@@ -48,6 +58,7 @@ public final class ActualResources {
     private final Map<String, MutableCounters> measures = new LinkedHashMap<>();
 
     private final Runnable changed;
+    private Listener listener = new Listener() {};
 
     /// @param single  resources of which only one copy may run
     /// @param changed called before a copy begins, ends or moves
@@ -107,6 +118,14 @@ public final class ActualResources {
 
     // ---- Changes.
 
+    void listen(Listener newListener) {
+        listener = newListener;
+    }
+
+    void beginStart(String resource, NodeName host) {
+        listener.starting(resource, host);
+    }
+
     /// Starts a copy. If a guest with former parameters was never stopped there, the resource counts as running twice.
     void start(String resource, String guest, NodeName host, Instant at) {
         changed.run();
@@ -115,6 +134,7 @@ public final class ActualResources {
         copies(resource).put(host, new Copy.Running(Role.STARTED, guest));
         MutableCounters measure = measure(resource);
         measure.starts++;
+        listener.started(resource, host);
         measure.up(at);
         if (single.contains(resource) && hosts(resource).size() > 1) measure.twice++;
     }
@@ -136,6 +156,7 @@ public final class ActualResources {
         if (!(copies(resource).remove(host) instanceof Copy.Running)) return;
         MutableCounters measure = measure(resource);
         measure.stops++;
+        listener.released(resource);
         if (hosts(resource).isEmpty()) measure.down(at);
     }
 
@@ -167,6 +188,7 @@ public final class ActualResources {
             throw new IllegalStateException(resource + " does not run on " + source);
         copies(resource).put(target, running);
         measure(resource).migrations++;
+        listener.released(resource);
     }
 
     private Map<NodeName, Copy> copies(String resource) {

@@ -204,6 +204,7 @@ final class SimulatedAgents {
 
     /// Begins a call. A migration creates a paused domain on its target, if the guest is on the source.
     void begin(AgentCall call, NodeName host) {
+        if (call.is(Task.START)) running.beginStart(call.resource(), host);
         if (call.is(Task.MIGRATE_TO))
             errors.compute(call.resource(), (_, _) -> missingDisk(call).orElse(null));
         if (call.is(Task.MIGRATE_TO) && running.isThere(call.resource(), host))

@@ -157,6 +157,14 @@ public final class SimulatedCluster implements Cluster {
         services.keepNotes();
     }
 
+    /// Gives each VM a managed definition, a disk and a state, and starts the tasks that keep them current. Call it before any VM
+    /// has started.
+    public SimulatedDefinitions manageDefinitions() {
+        var definitions = new SimulatedDefinitions(this, time);
+        running.listen(definitions);
+        return definitions;
+    }
+
     /// Starts simulating the prechecks and the supervision of migrations.
     public void superviseMigrations() {
         var started =

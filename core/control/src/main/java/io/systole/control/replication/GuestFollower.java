@@ -1,7 +1,9 @@
 package io.systole.control.replication;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.OutdatedDisk;
+import io.systole.cib.status.RecordedMigration;
 import io.systole.control.CibStore;
 import io.systole.control.definition.DeviceChange;
 import io.systole.control.edit.ActiveOnHost;
@@ -15,12 +17,14 @@ import io.systole.control.migration.PrecheckResult;
 import io.systole.control.replication.DefinitionHelper.Inspection;
 import io.systole.control.replication.DefinitionHelper.NewVersion;
 import io.systole.control.report.TaskStatus;
+import io.systole.model.AgentName;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +63,7 @@ public final class GuestFollower {
     private Inspection lastAnswer = Inspection.NONE;
     private Optional<Instant> failingSince = Optional.empty();
     private Instant nextAttempt = Instant.EPOCH;
+    private boolean hasAnswered;
     private volatile List<PrecheckResult> findings = List.of();
     private volatile Instant inspectedAt = Instant.EPOCH;
 
@@ -94,15 +99,18 @@ public final class GuestFollower {
     /// Call this periodically while the CIB is up to date.
     public synchronized void update() {
         Instant now = clock.instant();
-        if (now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED))) return;
+        boolean isPaused = now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED));
+        // A definition that can't be written must not delay the notes about further changes.
+        if (isPaused && !hasAnswered) return;
         try {
-            poll();
+            poll(!isPaused);
+            if (isPaused) return;
             failingSince = Optional.empty();
             status.succeeded();
         } catch (IOException failure) {
             settledCib = null;
             failingSince = failingSince.or(() -> Optional.of(now));
-            if (now.isBefore(failingSince.get().plus(TOLERATED))) return;
+            if (isPaused || now.isBefore(failingSince.get().plus(TOLERATED))) return;
             nextAttempt = now.plusSeconds(5);
             status.failed(
                     "The definitions do not follow this host's guests (%s)."
@@ -112,11 +120,13 @@ public final class GuestFollower {
         }
     }
 
-    private void poll() throws IOException {
+    private void poll(boolean writesFiles) throws IOException {
         Element document = cluster.document();
         boolean isKnown = document == settledCib;
-        if (!isKnown) running = writer.isOnline(document) ? mayBeLibvirtVms(document) : List.of();
+        if (!isKnown) running = writer.isOnline(document) ? possibleGuests(document) : List.of();
+        hasAnswered = false;
         Inspection answer = running.isEmpty() ? Inspection.NONE : helper.inspect(running);
+        hasAnswered = true;
         inspectedAt = clock.instant();
         if (isKnown && answer.equals(lastAnswer)) return;
         List<GuestReport> reports = answer.reports();
@@ -134,7 +144,7 @@ public final class GuestFollower {
         findings = List.copyOf(found);
         for (var it : verdicts.entrySet())
             try {
-                follow(it.getKey(), it.getValue().notes());
+                if (writesFiles) follow(it.getKey(), it.getValue().notes());
             } catch (IOException failure) {
                 errors.add(it.getKey() + ": " + failure.getMessage());
             }
@@ -146,16 +156,29 @@ public final class GuestFollower {
         lastAnswer = answer;
     }
 
-    /// Returns the resources on this host that may be libvirt VMs, without running the scheduler. The root helper ignores
-    /// non-VMs.
-    private List<String> mayBeLibvirtVms(Element document) {
-        Set<String> here = ActiveOnHost.on(document, host);
+    /// Returns the VMs whose guests may run on this host, without running the scheduler. The root helper skips those that don't.
+    ///
+    /// The histories can lag behind for as long as a transition waits: a guest has arrived before its `migrate_from` begins, and
+    /// keeps running between a clean-up and the next probe.
+    private List<String> possibleGuests(Element document) {
+        var histories = OperationHistories.of(document);
+        var active = new ActiveOnHost(document, histories);
+        Set<String> here = new HashSet<>(active.on(host));
+        for (RecordedMigration it : histories.migrations())
+            if (it.isDeparture() && it.goesTo(host.value()) && active.on(new NodeName(it.source())).contains(it.resource()))
+                here.add(it.resource());
         return ResourceSettings.all(document)
-                .filter(it ->
-                        here.contains(it.id())
-                                && it.attribute("type", "VirtualDomain").equals("VirtualDomain"))
+                .filter(it -> it.is("primitive") && mayBeVm(it))
                 .map(Element::id)
+                .filter(it -> here.contains(it) || histories.entries(host.value(), it).isEmpty())
                 .toList();
+    }
+
+    /// A resource without a type has that of its template.
+    private static boolean mayBeVm(Element primitive) {
+        return primitive.attribute("type")
+                .map(it -> new AgentName(primitive.attribute("class", ""), "", it).isLibvirtOrXen())
+                .orElse(true);
     }
 
     /// Fills `verdicts` from the reports, and returns the CIB with the resulting notes.

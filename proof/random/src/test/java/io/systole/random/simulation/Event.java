@@ -87,7 +87,35 @@ record Event(Kind kind, List<String> arguments) {
         /// `HOST`: if the status says that the cluster survives its loss, it breaks down for good.
         TRY_LOSS,
         /// `HOST`: it is drained, and all hosts that may be shut down according to the status are shut down.
-        TRY_SHUTDOWN
+        TRY_SHUTDOWN,
+        /// Begins a script for a [DefinitionCluster]. Only such a script has the following events.
+        MANAGE_DEFINITIONS,
+        /// `DEFECT`: one of [PlantedHelper.Defect].
+        PLANT,
+        /// `VM`
+        SNAPSHOT,
+        /// `VM`
+        COMMIT,
+        /// `VM`
+        PIVOT,
+        /// `VM`: it writes to its TPM.
+        CHANGE_STATE,
+        /// `VM HOST`: `systole edit` is run there.
+        EDIT,
+        /// `HOST`
+        DELETE_DEFINITIONS,
+        /// `HOST`
+        BACK_UP_DEFINITIONS,
+        /// `HOST`
+        RESTORE_DEFINITIONS,
+        /// `HOST STEP SKIPPED EFFECT MILLISECONDS`: a `StepFault`.
+        FAULT,
+        /// `HOST MILLISECONDS`: its `systoled` is down for so long.
+        KILL_DAEMON,
+        /// `HOST MILLISECONDS`: for so long its CIB is not the DC's, and its changes will be lost.
+        DETACH_CIB,
+        /// The faults end. Then each VM must run, and each host must have its current definition.
+        EXPECT_CURRENT
     }
 
     static Event of(Kind kind, Object... arguments) {

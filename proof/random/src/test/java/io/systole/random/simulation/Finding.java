@@ -36,7 +36,7 @@ final class Finding extends AssertionError {
 
     private static Optional<String> kindOf(Script script) {
         try {
-            script.play();
+            script.judge();
             return Optional.empty();
         } catch (Finding finding) {
             return Optional.of(finding.kind());

@@ -40,7 +40,7 @@ final class Findings {
     private static void report(String name, Finding original, Script script) {
         Finding finding = original;
         try {
-            script.play();
+            script.judge();
             System.out.println(name + ": the script below does not repeat the finding");
         } catch (Finding reduced) {
             finding = reduced;

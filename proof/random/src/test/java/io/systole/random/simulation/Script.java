@@ -37,6 +37,14 @@ record Script(Element configuration, long pace, List<Event> events) {
         return call.action() + " " + call.resource() + " " + host;
     }
 
+    /// Plays the script before the judges that it is meant for.
+    ///
+    /// @throws Finding if a promise is broken
+    void judge() {
+        if (events.isEmpty() || events.getFirst().kind() != Event.Kind.MANAGE_DEFINITIONS) play();
+        else events.stream().skip(1).forEach(new DefinitionCluster(configuration, pace)::apply);
+    }
+
     /// @throws Finding if a promise is broken
     JudgedCluster play() {
         var outcomes = new HashMap<String, Deque<Optional<Fault>>>();

@@ -52,6 +52,6 @@ class ScriptsTest {
     }
 
     private static void play(Path file) throws IOException {
-        assertDoesNotThrow(Script.parse(Files.readString(file))::play, file.toString());
+        assertDoesNotThrow(Script.parse(Files.readString(file))::judge, file.toString());
     }
 }

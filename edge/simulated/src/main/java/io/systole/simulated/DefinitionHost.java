@@ -1,0 +1,97 @@
+package io.systole.simulated;
+
+import io.systole.control.replication.CopyRepairer;
+import io.systole.control.replication.DefinitionHelper;
+import io.systole.control.replication.GuestFollower;
+import io.systole.control.report.TaskStatus;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+
+/// One simulated host in the protocol of definitions: its copies, and its `systoled` with the real [GuestFollower] and
+/// [CopyRepairer].
+public final class DefinitionHost {
+    private static final TaskStatus UNREAD = new TaskStatus() {
+        @Override
+        public void failed(String problem, String advice) {}
+
+        @Override
+        public void succeeded() {}
+    };
+
+    private final SimulatedCluster cluster;
+    private final SimulatedDefinitions definitions;
+    private final SimulatedTime time;
+    private final NodeName name;
+    private final SimulatedCopies copies;
+    private final HostSteps steps;
+    private final HostCib cib;
+    private int generation = -1;
+    private Instant downUntil = Instant.EPOCH;
+
+    DefinitionHost(SimulatedCluster cluster, SimulatedDefinitions definitions, SimulatedTime time, SimulatedThreads threads, NodeName name) {
+        this.cluster = cluster;
+        this.definitions = definitions;
+        this.time = time;
+        this.name = name;
+        copies = new SimulatedCopies(cluster, name);
+        steps = new HostSteps(cluster, cluster.host(name), threads);
+        cib = new HostCib(cluster, steps);
+    }
+
+    public SimulatedCopies copies() {
+        return copies;
+    }
+
+    public void inject(StepFault fault) {
+        steps.inject(fault);
+    }
+
+    /// Kills `systoled`, which is started again after this time.
+    public void killDaemon(Duration downtime) {
+        steps.killTasks();
+        steps.hinder(downtime);
+        downUntil = time.now().plus(downtime);
+    }
+
+    /// Gives the host a CIB of its own for this time. Its changes are then lost.
+    public void detachCib(Duration duration) {
+        cib.detach(duration);
+    }
+
+    /// Returns when the last injected fault has ended here, or will end.
+    public Instant lastFault() {
+        return steps.lastFault();
+    }
+
+    /// Runs `systole edit` on this host.
+    public void edit(String vm) {
+        if (cluster.host(name).isUp())
+            steps.run(new SimulatedEdit(cluster, cib, helper(), name, vm, definitions.guest(vm)));
+    }
+
+    private SimulatedHelper helper() {
+        return new SimulatedHelper(cluster, definitions, name, steps);
+    }
+
+    /// Starts the daemon whenever it is due, as systemd does.
+    void keepDaemonRunning() {
+        time.after(Duration.ofSeconds(1), this::keepDaemonRunning);
+        if (generation == steps.generation() || !cluster.host(name).isUp() || time.now().isBefore(downUntil)) return;
+        generation = steps.generation();
+        steps.hinder(Duration.ZERO);
+        DefinitionHelper helper = definitions.altered(helper());
+        var follower = new GuestFollower(name, cib, helper, _ -> true, time::now, UNREAD, _ -> {});
+        var repairer = new CopyRepairer(name, cib, vm -> cluster.cleanUp(vm, name), helper, time::now, UNREAD, _ -> {});
+        repeat(generation, GuestFollower.PAUSE, follower::update);
+        repeat(generation, CopyRepairer.PAUSE, repairer::update);
+    }
+
+    private void repeat(int own, Duration pause, Runnable task) {
+        if (own != steps.generation()) return;
+        steps.run(() -> {
+            task.run();
+            time.after(pause, () -> repeat(own, pause, task));
+        });
+    }
+}

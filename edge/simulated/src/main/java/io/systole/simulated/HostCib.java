@@ -1,0 +1,56 @@
+package io.systole.simulated;
+
+import io.systole.cib.document.Element;
+import io.systole.control.CibStore;
+import io.systole.control.ClusterReply;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/// The CIB as the tasks of one simulated host see and change it.
+final class HostCib implements CibStore {
+    private final SimulatedCluster cluster;
+    private final HostSteps steps;
+    private Element detached = Element.of("cib");
+    private Instant detachedUntil = Instant.EPOCH;
+
+    HostCib(SimulatedCluster cluster, HostSteps steps) {
+        this.cluster = cluster;
+        this.steps = steps;
+    }
+
+    /// Lets the host keep a CIB that is not the DC's. It accepts changes, which are lost when the DC's replaces it.
+    void detach(Duration duration) {
+        detached = document();
+        detachedUntil = cluster.now().plus(duration);
+        steps.hinder(duration);
+    }
+
+    private boolean isDetached() {
+        return cluster.now().isBefore(detachedUntil);
+    }
+
+    @Override
+    public Element document() {
+        return isDetached() ? detached : cluster.document();
+    }
+
+    @Override
+    public void watch(Consumer<Element> listener) {
+        cluster.watch(listener);
+    }
+
+    @Override
+    public ClusterReply change(Element basis, Element changed) {
+        try {
+            return steps.take(StepFault.Step.CHANGE_CIB, () -> {
+                if (!isDetached()) return cluster.change(basis, changed);
+                detached = changed;
+                return ClusterReply.accepted();
+            });
+        } catch (IOException failure) {
+            return new ClusterReply.Refused(String.valueOf(failure.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.systole.simulated;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Runs the tasks of one simulated host that concern definitions, and injects [StepFault]s into their steps.
+final class HostSteps {
+    /// A fault is dropped if its step is not taken within this time.
+    private static final Duration EXPIRY = Duration.ofSeconds(15);
+
+    /// Ends a task whose host or daemon has died.
+    private static final class Killed extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    interface Action<T> {
+        T run() throws IOException;
+    }
+
+    private static final class Armed {
+        final StepFault fault;
+        final Instant expiry;
+        int seen;
+
+        Armed(StepFault fault, Instant expiry) {
+            this.fault = fault;
+            this.expiry = expiry;
+        }
+    }
+
+    private final SimulatedCluster cluster;
+    private final SimulatedHost host;
+    private final SimulatedThreads threads;
+    private final List<Armed> armed = new ArrayList<>();
+    private Instant lastFault = Instant.EPOCH;
+    private int kills;
+
+    HostSteps(SimulatedCluster cluster, SimulatedHost host, SimulatedThreads threads) {
+        this.cluster = cluster;
+        this.host = host;
+        this.threads = threads;
+    }
+
+    void inject(StepFault fault) {
+        armed.add(new Armed(fault, cluster.now().plus(EXPIRY)));
+    }
+
+    /// Returns when the last fault has ended, or will end.
+    Instant lastFault() {
+        return lastFault;
+    }
+
+    void hinder(Duration duration) {
+        Instant end = cluster.now().plus(duration);
+        if (end.isAfter(lastFault)) lastFault = end;
+    }
+
+    void killTasks() {
+        kills++;
+    }
+
+    /// Returns a number that changes whenever the tasks die, and is negative while the host is off.
+    int generation() {
+        return host.isUp() ? host.boots() + kills : -1;
+    }
+
+    /// Runs a task. It gets a thread only if it may have to sleep.
+    void run(Runnable task) {
+        armed.removeIf(it -> it.expiry.isBefore(cluster.now()));
+        Runnable mortal = () -> {
+            try {
+                task.run();
+            } catch (Killed killed) {
+                // What the task has done so far stays.
+            }
+        };
+        if (armed.stream().anyMatch(it -> it.fault.sleeps())) threads.start(mortal);
+        else mortal.run();
+    }
+
+    /// Sleeps, and ends the task if its host or daemon has died.
+    void sleep(Duration duration) {
+        int before = generation();
+        hinder(duration);
+        threads.sleep(duration);
+        if (generation() != before) throw new Killed();
+    }
+
+    void checkAlive() {
+        if (!host.isUp()) throw new Killed();
+    }
+
+    <T> T take(StepFault.Step step, Action<T> action) throws IOException {
+        checkAlive();
+        for (Armed it : armed)
+            if (it.fault.step() == step && it.seen++ >= it.fault.skipped()) {
+                armed.remove(it);
+                return take(it.fault, action);
+            }
+        return action.run();
+    }
+
+    private <T> T take(StepFault fault, Action<T> action) throws IOException {
+        hinder(Duration.ZERO);
+        return switch (fault.effect()) {
+            case FAILS -> throw new IOException("simulated failure");
+            case UNCONFIRMED -> {
+                action.run();
+                throw new IOException("simulated loss of the answer");
+            }
+            case SLOW -> {
+                sleep(fault.delay());
+                yield action.run();
+            }
+            case LATE -> {
+                T result = action.run();
+                sleep(fault.delay());
+                yield result;
+            }
+            case DIES_BEFORE -> throw losePower();
+            case DIES_AFTER -> {
+                action.run();
+                throw losePower();
+            }
+        };
+    }
+
+    private Killed losePower() {
+        cluster.membership().losePower(host.name());
+        return new Killed();
+    }
+}

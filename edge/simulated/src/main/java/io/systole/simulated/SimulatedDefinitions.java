@@ -1,0 +1,82 @@
+package io.systole.simulated;
+
+import io.systole.cib.document.Element;
+import io.systole.control.definition.DefinitionCopy;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.replication.DefinitionHelper;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Simulates managed definitions: a [SimulatedGuest] for each VM, and a [DefinitionHost] for each host. The hosts poll each second,
+/// so such a cluster always has a next event.
+public final class SimulatedDefinitions implements ActualResources.Listener {
+    private record Read(DefinitionCopy copy, Instant at) {}
+
+    private final SimulatedCluster cluster;
+    private final Map<String, SimulatedGuest> guests = new LinkedHashMap<>();
+    private final Map<NodeName, DefinitionHost> hosts = new LinkedHashMap<>();
+    private final Map<String, Read> starting = new HashMap<>();
+    private UnaryOperator<DefinitionHelper> alteration = it -> it;
+
+    SimulatedDefinitions(SimulatedCluster cluster, SimulatedTime time) {
+        this.cluster = cluster;
+        var threads = new SimulatedThreads(time);
+        for (SimulatedHost it : cluster.hosts()) {
+            var host = new DefinitionHost(cluster, this, time, threads, it.name());
+            time.after(Duration.ofMillis(290L * hosts.size()), host::keepDaemonRunning);
+            hosts.put(it.name(), host);
+        }
+        for (String vm : cluster.resources().vms()) {
+            var guest = new SimulatedGuest(vm);
+            guests.put(vm, guest);
+            var first = DefinitionCopy.next(guest.definition(1, guest.image()), Stream.empty());
+            hosts.values().forEach(it -> it.copies().put(vm, first));
+            Element document = cluster.document();
+            cluster.change(document, DefinitionNotes.NONE.withVersion(first.version().orElseThrow(), List.of()).in(document, vm));
+        }
+    }
+
+    public SimulatedGuest guest(String vm) {
+        return Objects.requireNonNull(guests.get(vm), vm);
+    }
+
+    public DefinitionHost host(NodeName name) {
+        return Objects.requireNonNull(hosts.get(name), name.value());
+    }
+
+    /// Wraps the helper of each daemon that starts from now on, to plant a defect.
+    public void alterHelpers(UnaryOperator<DefinitionHelper> wrapper) {
+        alteration = wrapper;
+    }
+
+    DefinitionHelper altered(DefinitionHelper helper) {
+        return alteration.apply(helper);
+    }
+
+    @Override
+    public void starting(String resource, NodeName host) {
+        starting.remove(resource);
+        host(host).copies().of(resource).ifPresent(it -> starting.put(resource, new Read(it, cluster.now())));
+    }
+
+    @Override
+    public void started(String resource, NodeName host) {
+        if (!starting.containsKey(resource)) starting(resource, host);
+        Read read = starting.remove(resource);
+        if (read != null) guest(resource).boot(host, SimulatedGuest.parse(read.copy.text()), read.at);
+    }
+
+    /// libvirt's hook saves the state.
+    @Override
+    public void released(String resource) {
+        if (guests.containsKey(resource)) guest(resource).saveState();
+    }
+}

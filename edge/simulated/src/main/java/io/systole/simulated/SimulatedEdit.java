@@ -1,0 +1,73 @@
+package io.systole.simulated;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.OutdatedDisk;
+import io.systole.control.CibStore;
+import io.systole.control.definition.CopyChoice;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DefinitionCopy;
+import io.systole.control.definition.DomainHosts;
+import io.systole.control.definition.DomainHosts.Call;
+import io.systole.control.definition.DomainHosts.Reply;
+import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.edit.DefinitionNotes.PendingEdit;
+import io.systole.control.edit.EditedDefinitions;
+import io.systole.control.replication.WrittenEdit;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// An operator's `systole edit` of a simulated VM, in the steps of the real command. It changes the number of CPUs. If the VM is
+/// kept down for an outdated disk, it also puts in the image that `why` names; if the current version is out of reach, the one that
+/// has the data.
+record SimulatedEdit(SimulatedCluster cluster, CibStore cib, DomainHosts hosts, NodeName here, String vm, SimulatedGuest guest) implements Runnable {
+    private static final int ATTEMPTS = 10;
+
+    @Override
+    public void run() {
+        DefinitionNotes notes = DefinitionNotes.of(cib.document(), vm);
+        Optional<NodeName> active = ActiveOnHost.hosts(cib.document(), vm).stream().findFirst();
+        NodeName home = active.orElse(here);
+        List<NodeName> all = Stream.concat(Stream.of(home), CibValues.hosts(cib.document()).keySet().stream()).distinct().toList();
+        var copies = new LinkedHashMap<NodeName, DefinitionCopy>();
+        var unreachable = new ArrayList<NodeName>();
+        for (NodeName host : all) {
+            Reply reply = hosts.execute(host, List.of(new Call(Verb.READ_COPY, vm))).getFirst();
+            if (reply.isError()) unreachable.add(host);
+            DefinitionCopy.of(reply).ifPresent(it -> copies.put(host, it));
+        }
+        if (unreachable.contains(home)) return;
+
+        String text = guest.definition(1, guest.image());
+        String digest = "-".repeat(8);
+        if (CopyChoice.among(copies, notes.version(), Optional.empty()) instanceof CopyChoice.Chosen chosen) {
+            Definition former = SimulatedGuest.parse(chosen.copy().text());
+            String image = notes.outdatedDisks().stream().filter(_ -> active.isEmpty()).map(OutdatedDisk::used).findFirst().orElse(SimulatedGuest.image(former));
+            text = guest.definition(former.cpus() % 3 + 1, image);
+            digest = chosen.copy().digest();
+        }
+        var pending = Stream.concat(notes.pendingEdits().stream(), Stream.of(PendingEdit.of("cpus", digest))).toList();
+        if (!change(it -> DefinitionNotes.of(it, vm).withPendingEdits(pending.stream()).in(EditedDefinitions.withRestartNeeded(it, vm, cluster.now()), vm))) return;
+
+        var next = DefinitionCopy.next(text, Stream.concat(notes.version().stream(), copies.values().stream().flatMap(it -> it.versions().stream())));
+        for (NodeName host : all)
+            if (!unreachable.contains(host) && !hosts.execute(host, List.of(next.write(vm, Optional.ofNullable(copies.get(host))))).getFirst().isOk()) return;
+        var written = new WrittenEdit(SimulatedGuest.parse(text), next.version().orElseThrow(), unreachable, false);
+        change(it -> written.appliedTo(DefinitionNotes.of(it, vm)).in(it, vm));
+    }
+
+    private boolean change(UnaryOperator<Element> change) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Element document = cib.document();
+            if (cib.change(document, change.apply(document)).isAccepted()) return true;
+        }
+        return false;
+    }
+}

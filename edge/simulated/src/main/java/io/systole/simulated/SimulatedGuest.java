@@ -1,0 +1,139 @@
+package io.systole.simulated;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DomainComparison;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The disk and the state of one simulated guest: a chain of images, and a TPM with its copy on shared storage. The guest numbers
+/// its acknowledged writes, and writes after each boot and each change of its image. So a boot shows whether writes were lost.
+public final class SimulatedGuest {
+    /// @param readAt    when the agent has read the definition
+    /// @param lastWrite the latest write that the image has
+    /// @param state     the latest change that the restored state has
+    public record Boot(NodeName host, Instant readAt, String image, long lastWrite, boolean lostWrites, long state, boolean lostState) {}
+
+    private final String name;
+    private final Map<String, Long> lastWrites = new HashMap<>();
+    private final Map<String, String> backingFiles = new HashMap<>();
+    private final List<Boot> boots = new ArrayList<>();
+    private String image;
+    private int cpus = 1;
+    private long writes;
+    private long stateChanges;
+    private long state;
+    private long savedState;
+    private @Nullable Definition live;
+
+    SimulatedGuest(String name) {
+        this.name = name;
+        image = "/srv/" + name + ".0";
+        writeTo(image);
+    }
+
+    /// Returns the image with the latest write.
+    public String image() {
+        return image;
+    }
+
+    public long writes() {
+        return writes;
+    }
+
+    public long state() {
+        return state;
+    }
+
+    public List<Boot> boots() {
+        return List.copyOf(boots);
+    }
+
+    public void snapshot() {
+        String overlay = unusedImage();
+        backingFiles.put(overlay, image);
+        writeTo(overlay);
+    }
+
+    /// Merges the overlay into its backing file, if there is one.
+    public void commit() {
+        writeTo(backingFiles.getOrDefault(image, image));
+    }
+
+    /// Switches to a full copy of the chain.
+    public void pivot() {
+        writeTo(unusedImage());
+    }
+
+    public void changeState() {
+        state = ++stateChanges;
+    }
+
+    private String unusedImage() {
+        return "/srv/" + name + "." + lastWrites.size();
+    }
+
+    private void writeTo(String next) {
+        image = next;
+        lastWrites.put(next, ++writes);
+        live = null;
+    }
+
+    boolean hasUnsavedState() {
+        return state != savedState;
+    }
+
+    long saveState() {
+        savedState = state;
+        return state;
+    }
+
+    void boot(NodeName host, Definition definition, Instant readAt) {
+        String named = image(definition);
+        long lastWrite = lastWrites.getOrDefault(named, 0L);
+        boots.add(new Boot(host, readAt, named, lastWrite, lastWrite < writes, savedState, hasUnsavedState()));
+        state = savedState;
+        cpus = definition.cpus();
+        writeTo(named);
+    }
+
+    static String image(Definition definition) {
+        return DomainComparison.images(definition).getFirst();
+    }
+
+    /// Returns the XML of the running domain, which lists the backing chain.
+    Definition live() {
+        if (live == null) live = parse(xml(cpus, image, chain(image)));
+        return live;
+    }
+
+    private String chain(String top) {
+        String below = backingFiles.get(top);
+        return below == null ? "" : "<backingStore type='file'><source file='%s'/>%s</backingStore>".formatted(below, chain(below));
+    }
+
+    String definition(int definedCpus, String definedImage) {
+        return xml(definedCpus, definedImage, "");
+    }
+
+    private String xml(int count, String top, String chain) {
+        return """
+        <domain type='kvm'>
+          <name>%s</name>
+          <memory unit='GiB'>1</memory>
+          <vcpu>%d</vcpu>
+          <devices>
+            <disk type='file'><driver name='qemu' type='qcow2'/><source file='%s'/>%s<target dev='vda'/></disk>
+          </devices>
+        </domain>
+        """.formatted(name, count, top, chain);
+    }
+
+    static Definition parse(String text) {
+        return (Definition) Definition.parse(Definition.Kind.LIBVIRT, text);
+    }
+}

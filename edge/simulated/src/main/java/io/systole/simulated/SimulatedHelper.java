@@ -1,0 +1,151 @@
+package io.systole.simulated;
+
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DefinitionCopy;
+import io.systole.control.definition.DomainComparison;
+import io.systole.control.definition.DomainHosts;
+import io.systole.control.definition.DomainHosts.Call;
+import io.systole.control.definition.DomainHosts.Reply;
+import io.systole.control.facts.CopyReport;
+import io.systole.control.facts.GuestReport;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.replication.CopyExchange;
+import io.systole.control.replication.DefinitionHelper;
+import io.systole.model.NodeName;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The root helper of one simulated host, with its ssh to the others. It runs the real [CopyExchange].
+final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchange.ThisHost {
+    /// How long a guest that has ended is remembered.
+    private static final Duration MEMORY = Duration.ofSeconds(30);
+
+    private record Seen(Definition guest, DefinitionCopy copy, GuestReport report, Instant at) {}
+
+    private final SimulatedCluster cluster;
+    private final SimulatedDefinitions definitions;
+    private final NodeName host;
+    private final HostSteps steps;
+    private final CopyExchange exchange;
+    private final Map<String, Seen> seen = new HashMap<>();
+
+    SimulatedHelper(SimulatedCluster cluster, SimulatedDefinitions definitions, NodeName host, HostSteps steps) {
+        this.cluster = cluster;
+        this.definitions = definitions;
+        this.host = host;
+        this.steps = steps;
+        exchange = new CopyExchange(host, cluster.hosts().stream().map(SimulatedHost::name).toList(), this, this);
+    }
+
+    private static Guest guest(String vm) {
+        return new Guest(vm, Map.of("config", vm));
+    }
+
+    @Override
+    public String unit() {
+        return "the simulated helper";
+    }
+
+    @Override
+    public Inspection inspect(List<String> vms) throws IOException {
+        return steps.take(StepFault.Step.INSPECT, () -> {
+            var reports = new ArrayList<GuestReport>();
+            for (String vm : vms)
+                if (cluster.running().runs(vm, host))
+                    definitions.host(host).copies().of(vm).ifPresent(it -> reports.add(inspect(vm, it)));
+            return new Inspection(reports, List.of());
+        });
+    }
+
+    private GuestReport inspect(String vm, DefinitionCopy copy) {
+        SimulatedGuest guest = definitions.guest(vm);
+        Seen last = seen.get(vm);
+        GuestReport report = last != null && last.guest.equals(guest.live()) && last.copy.equals(copy) ? last.report : report(vm, copy, guest.live());
+        seen.put(vm, new Seen(guest.live(), copy, report, cluster.now()));
+        if (guest.hasUnsavedState()) steps.run(() -> saveState(vm));
+        steps.checkAlive();
+        return report;
+    }
+
+    private static GuestReport report(String vm, DefinitionCopy copy, Definition guest) {
+        Definition defined = SimulatedGuest.parse(copy.text());
+        return new GuestReport(vm, copy.digest(), copy.version().isEmpty(), DomainComparison.images(defined), DomainComparison.between(defined, guest));
+    }
+
+    private void saveState(String vm) {
+        try {
+            steps.take(StepFault.Step.SAVE_STATE, () -> cluster.running().runs(vm, host) ? definitions.guest(vm).saveState() : 0);
+        } catch (IOException unsaved) {
+            // The next inspection tries again.
+        }
+    }
+
+    @Override
+    public Copies compare(Map<String, DefinitionVersion> versions) throws IOException {
+        return steps.take(StepFault.Step.COMPARE, () -> {
+            var reports = new ArrayList<CopyReport>();
+            for (var it : versions.entrySet()) reports.add(exchange.report(guest(it.getKey()), it.getValue()));
+            return new Copies(reports, List.of());
+        });
+    }
+
+    @Override
+    public Copies fetch(Map<String, DefinitionVersion> versions, List<NodeName> sources) throws IOException {
+        var wanted = new LinkedHashMap<Guest, DefinitionVersion>();
+        versions.forEach((vm, version) -> wanted.put(guest(vm), version));
+        List<String> errors = exchange.fetch(wanted, sources);
+        return new Copies(compare(versions).reports(), errors);
+    }
+
+    @Override
+    public NewVersion follow(String vm, DefinitionVersion current, List<String> devices, List<NodeName> peers) throws IOException {
+        Seen last = seen.get(vm);
+        if (last == null || last.at.plus(MEMORY).isBefore(cluster.now())) throw new IOException("the guest has not been seen here lately");
+        return exchange.follow(guest(vm), current, last.guest, devices, peers);
+    }
+
+    @Override
+    public Optional<DefinitionCopy> copy(Guest vm) {
+        return definitions.host(host).copies().of(vm.resource());
+    }
+
+    @Override
+    public boolean isShared(Guest vm) {
+        return false;
+    }
+
+    @Override
+    public List<NodeName> inParallel(List<NodeName> hosts, Duration timeout, Predicate<NodeName> action) {
+        var results = new LinkedHashMap<NodeName, Boolean>();
+        for (NodeName it : hosts) steps.run(() -> results.put(it, action.test(it)));
+        steps.checkAlive();
+        if (results.size() < hosts.size()) steps.sleep(timeout);
+        return hosts.stream().filter(it -> results.getOrDefault(it, false)).toList();
+    }
+
+    @Override
+    public boolean isAllowed() {
+        return true;
+    }
+
+    @Override
+    public List<Reply> execute(NodeName target, List<Call> calls) {
+        var replies = new ArrayList<Reply>();
+        for (Call call : calls)
+            try {
+                replies.add(definitions.host(target).copies().answer(call, steps));
+            } catch (IOException failure) {
+                replies.add(new Reply(Outcome.FAILED, String.valueOf(failure.getMessage())));
+            }
+        return replies;
+    }
+}

@@ -1,0 +1,48 @@
+package io.systole.random.simulation;
+
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.control.definition.DeviceChange;
+import io.systole.control.replication.DefinitionHelper;
+import io.systole.model.NodeName;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/// A root helper with a planted defect, which the [DefinitionJudge] must catch.
+record PlantedHelper(DefinitionHelper helper, Defect defect) implements DefinitionHelper {
+    enum Defect {
+        /// A host that has missed a new version counts as having it.
+        FORGETS_LACKING_HOSTS,
+        /// Only snapshots are followed, not commits and pivots.
+        SEES_ONLY_OVERLAYS,
+        NEVER_FETCHES
+    }
+
+    @Override
+    public String unit() {
+        return helper.unit();
+    }
+
+    @Override
+    public Inspection inspect(List<String> vms) throws IOException {
+        Inspection found = helper.inspect(vms);
+        if (defect != Defect.SEES_ONLY_OVERLAYS) return found;
+        return new Inspection(found.reports().stream().filter(it -> it.changes().stream().noneMatch(change -> change.kind() == DeviceChange.Kind.IMAGE)).toList(), found.findings());
+    }
+
+    @Override
+    public Copies compare(Map<String, DefinitionVersion> versions) throws IOException {
+        return helper.compare(versions);
+    }
+
+    @Override
+    public Copies fetch(Map<String, DefinitionVersion> versions, List<NodeName> sources) throws IOException {
+        return helper.fetch(versions, defect == Defect.NEVER_FETCHES ? List.of() : sources);
+    }
+
+    @Override
+    public NewVersion follow(String vm, DefinitionVersion current, List<String> devices, List<NodeName> peers) throws IOException {
+        NewVersion written = helper.follow(vm, current, devices, peers);
+        return defect == Defect.FORGETS_LACKING_HOSTS ? new NewVersion(written.version(), List.of()) : written;
+    }
+}
