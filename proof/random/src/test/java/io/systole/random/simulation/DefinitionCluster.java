@@ -131,7 +131,7 @@ final class DefinitionCluster {
             cluster.cleanUp(vm);
         }
         pass(RECOVERY);
-        vms.forEach(judge::expectCurrent);
+        if (!judge.hasGivenUp()) vms.forEach(judge::expectCurrent);
     }
 
     private void bootAll() {
