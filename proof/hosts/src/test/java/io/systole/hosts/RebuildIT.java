@@ -14,12 +14,11 @@ import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.domain.DomainCluster;
+import io.systole.hosts.domain.SystemdHosts;
 import io.systole.hosts.domain.WritingGuest;
 import io.systole.hosts.machine.Host;
-import io.systole.hosts.machine.Systemd;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
@@ -31,24 +30,12 @@ import org.junit.jupiter.api.Test;
 class RebuildIT {
     private static final String GUEST = "writer-tpm";
 
-    /// In place of the distribution's units for libvirt and ssh, whose packages would start them on the machine. The
-    /// sockets of Debian 13 are masked, because libvirt refuses `--listen` beside them.
-    private static final String UNITS =
-            """
-            cd /etc/systemd/system
-            printf '%s\\n' [Unit] After=dbus.service Before=pacemaker.service 'Wants=ssh-server.service systoled.service' \\
-                [Service] Type=notify 'ExecStart=/usr/sbin/libvirtd --listen' KillMode=process >libvirtd.service
-            printf '%s\\n' [Service] ExecStart=/usr/local/sbin/ssh-server >ssh-server.service
-            echo [Unit] >virt-guest-shutdown.target
-            for socket in libvirtd{,-ro,-admin}.socket; do ln -sf /dev/null $socket; done
-            """;
-
     private final ClusterSetup setup = ClusterSetup.textbook("xen1", "xen2");
-    private final List<Systemd> controlGroups = new ArrayList<>();
+    private final SystemdHosts systemd = new SystemdHosts();
 
     @AfterEach
     void removeControlGroups() {
-        controlGroups.forEach(Systemd::close);
+        systemd.close();
     }
 
     @Test
@@ -114,21 +101,10 @@ class RebuildIT {
 
     /// Reboots the hosts with systemd, and adds a running guest to the cluster.
     private WritingGuest startGuest(Cluster cluster, Host home) throws IOException {
-        for (Host host : cluster.hosts()) prepareForSystemd(host);
-        for (Host host : cluster.hosts()) cluster.shutDown(host);
-        cluster.hosts().forEach(Host::boot);
-        cluster.untilComplete();
-        until("the storage is mounted", () -> home.attempt("mountpoint /vms").succeeded());
+        systemd.reboot(cluster);
         WritingGuest guest = WritingGuest.define(cluster, GUEST, home);
         home.run("systole add %s %s".formatted(GUEST, DomainCluster.PARAMETERS));
         return guest;
-    }
-
-    private void prepareForSystemd(Host host) throws IOException {
-        host.run(
-                "mkdir -p /shared/backup; ln -s /shared/backup /srv/backup; start-libvirt; "
-                        + UNITS);
-        controlGroups.add(Systemd.atNextBootOf(host));
     }
 
     /// Installs the host anew as the manual says. The package is installed by dpkg, because the hosts have no repository.
@@ -138,7 +114,7 @@ class RebuildIT {
         host.replaceDisk();
         host.boot();
         setup.installSystem(host);
-        prepareForSystemd(host);
+        systemd.prepare(host);
         host.run(restore.lines().findFirst().orElseThrow());
         host.receive(Packages.systole(), "/tmp/package.deb");
         host.run("dpkg --no-triggers --force-confold --install /tmp/package.deb");
