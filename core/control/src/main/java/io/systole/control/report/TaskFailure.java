@@ -18,6 +18,9 @@ public record TaskFailure(Optional<NodeName> host, String task, String problem, 
     /// The task that compares guests with their definitions.
     public static final String GUESTS = "guests";
 
+    /// Stands for all tasks of a `systoled` that has ended or fallen silent.
+    public static final String DAEMON = "daemon";
+
     /// The failures of a host: `TASK PROBLEM => ADVICE|…`.
     public static final ReportType<List<TaskFailure>> TYPE =
             new ReportType<>(

@@ -3,6 +3,7 @@ package io.systole.pacemaker.live;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
+import io.systole.control.migration.FailureReports;
 import io.systole.control.migration.PrecheckReport;
 import io.systole.control.migration.PrecheckReports;
 import io.systole.control.migration.PrecheckReports.Request;
@@ -98,9 +99,7 @@ public final class ReportReader {
                 all.passedOn(),
                 unknown.map(List::of)
                         .orElseGet(() ->
-                                all.read(TaskFailure.TYPE, document, now).stream()
-                                        .flatMap(it -> it.current().orElse(List.of()).stream())
-                                        .toList()));
+                                FailureReports.of(all, document, now)));
     }
 
     public PrecheckReports precheckReports(Element document) {

@@ -115,6 +115,30 @@ class FailingTasksTest {
     }
 
     @Test
+    void theFailuresOfADaemonThatHasEndedAreMarked() throws ToolException {
+        history.failed("Full.", "See df.");
+        others.put("systole-ended", "1990");
+        assertEquals(
+                List.of(
+                        "systoled on kvm1: It has ended; its other failures are from before that. Start it there: `systemctl start systoled`.",
+                        "systoled on kvm1: Full. See df."),
+                published());
+
+        // The next run withdraws the attribute only after its first prechecks, which may hang.
+        others.put("systole-load", "1995 1 2.00 1024 0.10 100");
+        assertEquals(List.of("systoled on kvm1: Full. See df."), published());
+    }
+
+    @Test
+    void theFailuresOfADaemonThatHasFallenSilentAreMarked() throws ToolException {
+        tasks.task("load", "").failed("Unknown.", "Start libvirt.");
+        others.put("systole-checks", "1500 0 b00t");
+        assertEquals(1, published().size());
+        others.put("systole-checks", "1000 0 b00t");
+        assertTrue(published().getFirst().contains("may have ended"), published().toString());
+    }
+
+    @Test
     void aPacemakerThatCannotBeAskedIsAFailureToo() {
         var broken = new PacemakerTools((_, _) -> new Result(102, "", ""));
         assertEquals("reports", failures(broken, Optional.empty()).getFirst().task());
