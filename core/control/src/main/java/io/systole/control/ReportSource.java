@@ -5,6 +5,7 @@ import io.systole.control.report.DaemonReports;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
+import io.systole.control.report.Reported;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +28,8 @@ public interface ReportSource {
     void repeatPrechecks() throws InterruptedException;
 
     /// Returns the progress of the running live migrations, by resource, as far as the hypervisors report it.
-    Map<String, MigrationProgress> migrations();
+    Reported<Map<String, MigrationProgress>> migrationProgress();
 
     /// Returns the domains that failed migrations have left in the hypervisors. Calls are cheap.
-    List<LeftoverDomain> leftoverDomains();
+    Reported<List<LeftoverDomain>> leftoverDomains();
 }

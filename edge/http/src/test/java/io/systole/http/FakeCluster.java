@@ -50,6 +50,7 @@ final class FakeCluster implements Cluster, PastCibs {
     volatile List<TaskFailure> failures = List.of();
     volatile ReportAttributes attributes = ReportAttributes.NONE;
     volatile boolean isFencerDown;
+    volatile boolean areDomainsUnknown;
     volatile boolean hasBug;
 
     @Override
@@ -66,14 +67,16 @@ final class FakeCluster implements Cluster, PastCibs {
     public void repeatPrechecks() {}
 
     @Override
-    public Map<String, MigrationProgress> migrations() {
+    public Reported<Map<String, MigrationProgress>> migrationProgress() {
         if (hasBug) throw new IllegalStateException("a planted bug");
-        return Map.of();
+        return new Reported.Known<>(Map.of());
     }
 
     @Override
-    public List<LeftoverDomain> leftoverDomains() {
-        return troubles;
+    public Reported<List<LeftoverDomain>> leftoverDomains() {
+        return areDomainsUnknown
+                ? new Reported.Unknown<>("no attrd")
+                : new Reported.Known<>(troubles);
     }
 
     private static Element office() {

@@ -14,6 +14,7 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.LoadReport;
 import io.systole.control.report.ReportAttributes;
+import io.systole.control.report.Reported;
 import io.systole.control.secret.Disclosure;
 import io.systole.http.client.RemoteCluster;
 import io.systole.http.client.RemoteException;
@@ -120,7 +121,7 @@ class RemoteClusterTest {
             while (!server.get("/v1/state").body().contains("vm1 is suspended on kvm1"))
                 remote.pause();
             assertTrue(server.get("/v1/why/kvm1").body().contains(trouble.sentence()));
-            assertEquals(List.of(trouble), remote.leftoverDomains());
+            assertEquals(new Reported.Known<>(List.of(trouble)), remote.leftoverDomains());
         }
     }
 

@@ -40,6 +40,20 @@ class UnknownsTest {
     }
 
     @Test
+    void unknownLeftoversAreNoAllClear() throws Exception {
+        try (var server = TestServer.open();
+                var remote = connect(server)) {
+            server.cluster.areDomainsUnknown = true;
+            while (remote.failures().isEmpty()) remote.pause();
+            assertEquals(
+                    "Leftovers of failed migrations are unknown (no attrd).",
+                    remote.failures().getFirst().problem());
+            server.cluster.areDomainsUnknown = false;
+            while (!remote.failures().isEmpty()) remote.pause();
+        }
+    }
+
+    @Test
     void noBalancingIsPlannedFromLoadsThatHaveExpired() throws Exception {
         try (var server = TestServer.open()) {
             var load =

@@ -317,6 +317,10 @@ public final class SimulatedCluster implements Cluster {
     }
 
     @Override
+    public Reported<Map<String, MigrationProgress>> migrationProgress() {
+        return new Reported.Known<>(migrations());
+    }
+
     public Map<String, MigrationProgress> migrations() {
         var progress = new LinkedHashMap<String, MigrationProgress>();
         for (SimulatedHost host : hosts.values())
@@ -344,8 +348,8 @@ public final class SimulatedCluster implements Cluster {
 
     /// Only Xen leaves domains behind, and that is not simulated.
     @Override
-    public List<LeftoverDomain> leftoverDomains() {
-        return List.of();
+    public Reported<List<LeftoverDomain>> leftoverDomains() {
+        return new Reported.Known<>(List.of());
     }
 
     @Override

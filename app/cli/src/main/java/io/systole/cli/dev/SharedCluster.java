@@ -119,7 +119,7 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     }
 
     @Override
-    public List<LeftoverDomain> leftoverDomains() {
+    public Reported<List<LeftoverDomain>> leftoverDomains() {
         return withLock(cluster::leftoverDomains);
     }
 
@@ -137,8 +137,8 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     }
 
     @Override
-    public Map<String, MigrationProgress> migrations() {
-        return withLock(cluster::migrations);
+    public Reported<Map<String, MigrationProgress>> migrationProgress() {
+        return withLock(cluster::migrationProgress);
     }
 
     @Override

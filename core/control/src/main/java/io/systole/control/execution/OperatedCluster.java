@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -115,13 +116,14 @@ public final class OperatedCluster {
 
     /// Returns the status at the time of this view, even if the cluster has changed since.
     public ClusterStatus status(ClusterView present) {
+        var progress = cluster.migrationProgress();
         return ClusterStatus.of(
                         snapshot().with(present.document()),
                         present,
-                        cluster.migrations(),
+                        progress.orElse(Map.of()),
                         knownStatus.filter(_ ->
                                 view.filter(it -> it.snapshot() == present.snapshot()).isPresent()))
-                .with(cluster.leftoverDomains());
+                .with(cluster.leftoverDomains(), progress);
     }
 
     /// Seeds the cache with a view and its status. They are used for as long as the view is current.

@@ -123,7 +123,7 @@ public final class ProgressWatcher {
 
     private void reportLeftovers() {
         List<LeftoverDomain> known = leftovers;
-        leftovers = cluster.cluster().leftoverDomains();
+        leftovers = cluster.cluster().leftoverDomains().orElse(known);
         for (LeftoverDomain it : leftovers)
             if (!known.contains(it)) cluster.announce(it.sentence());
     }

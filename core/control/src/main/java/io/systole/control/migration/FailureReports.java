@@ -1,17 +1,18 @@
 package io.systole.control.migration;
 
-import io.systole.model.NodeName;
 import io.systole.cib.document.Element;
-import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.HostReport;
 import io.systole.control.report.HostSignals;
-import io.systole.control.report.TaskFailure;
 import io.systole.control.report.LoadReport;
+import io.systole.control.report.ReportAttributes;
+import io.systole.control.report.TaskFailure;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.ArrayList;
-import java.time.Instant;
 import java.util.stream.Stream;
+
 /// Interprets the [TaskFailure]s that the online hosts have published. They outlive their `systoled`, so a further failure says
 /// when that has ended or fallen silent.
 public final class FailureReports {
@@ -21,25 +22,44 @@ public final class FailureReports {
     public static List<TaskFailure> of(ReportAttributes attributes, Element document, Instant now) {
         var failures = new ArrayList<TaskFailure>();
         for (var report : attributes.read(TaskFailure.TYPE, document, now))
-            report.current().ifPresent(it -> {
-                absence(attributes, report.host(), now).ifPresent(failures::add);
-                failures.addAll(it);
-            });
+            report.current()
+                    .ifPresent(it -> {
+                        absence(attributes, report.host(), now).ifPresent(failures::add);
+                        failures.addAll(it);
+                    });
         return List.copyOf(failures);
     }
 
-    private static Optional<TaskFailure> absence(ReportAttributes attributes, NodeName host, Instant now) {
+    private static Optional<TaskFailure> absence(
+            ReportAttributes attributes, NodeName host, Instant now) {
         var load = attributes.read(LoadReport.TYPE, host, now);
         var checks = attributes.read(PrecheckReport.TYPE, host, now);
-        Instant lastReport = Stream.of(load.latest().map(LoadReport::at), checks.latest().map(PrecheckReport::at))
-                .flatMap(Optional::stream).max(Instant::compareTo).orElse(Instant.EPOCH);
-        if (attributes.read(HostSignals.ENDED, host, now).current().filter(it -> !it.isBefore(lastReport)).isPresent())
-            return Optional.of(new TaskFailure(Optional.of(host), TaskFailure.DAEMON,
-                    "It has ended; its other failures are from before that.", "Start it there: `systemctl start systoled`."));
+        Instant lastReport =
+                Stream.of(
+                                load.latest().map(LoadReport::at),
+                                checks.latest().map(PrecheckReport::at))
+                        .flatMap(Optional::stream)
+                        .max(Instant::compareTo)
+                        .orElse(Instant.EPOCH);
+        if (attributes
+                .read(HostSignals.ENDED, host, now)
+                .current()
+                .filter(it -> !it.isBefore(lastReport))
+                .isPresent())
+            return Optional.of(
+                    new TaskFailure(
+                            Optional.of(host),
+                            TaskFailure.DAEMON,
+                            "It has ended; its other failures are from before that.",
+                            "Start it there: `systemctl start systoled`."));
         // On an overloaded host the end may not have been recorded.
         if (checks instanceof HostReport.Outdated && load.current().isEmpty())
-            return Optional.of(new TaskFailure(Optional.of(host), TaskFailure.DAEMON,
-                    "It has stopped reporting and may have ended, so its other failures may be out of date.", "Check `systemctl status systoled` and the clock on that host."));
+            return Optional.of(
+                    new TaskFailure(
+                            Optional.of(host),
+                            TaskFailure.DAEMON,
+                            "It has stopped reporting and may have ended, so its other failures may be out of date.",
+                            "Check `systemctl status systoled` and the clock on that host."));
         return Optional.empty();
     }
 }

@@ -93,7 +93,7 @@ public sealed interface Query {
         @Override
         public Object data(OperatedCluster cluster) {
             Snapshot now = cluster.snapshot();
-            var leftovers = cluster.cluster().leftoverDomains();
+            var leftovers = cluster.cluster().leftoverDomains().orElse(List.of());
             var reports =
                     hosts(now).contains(name)
                             ? List.of(WhyReport.of(cluster.view(), new NodeName(name)))
@@ -105,7 +105,7 @@ public sealed interface Query {
         public String text(OperatedCluster cluster, Display display, AnsiColors colors) {
             Snapshot now = cluster.snapshot();
             var text = new StringBuilder();
-            LeftoverDomain.about(name, cluster.cluster().leftoverDomains())
+            LeftoverDomain.about(name, cluster.cluster().leftoverDomains().orElse(List.of()))
                     .forEach(it -> text.append(it.sentence()).append('\n'));
             return text
                     + (hosts(now).contains(name)

@@ -9,6 +9,7 @@ import io.systole.control.load.HostLoad;
 import io.systole.control.migration.VmFindings;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
+import io.systole.control.report.Reported;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.report.VmFinding;
 import io.systole.control.view.ClusterView;
@@ -122,6 +123,26 @@ public record ClusterStatus(
                 runsTwice ? protection : DomainRisk.of(protection, reported),
                 reported,
                 failures);
+    }
+
+    /// Returns a copy with the leftover domains, and with a failure if they or the progress of migrations are unknown.
+    public ClusterStatus with(Reported<List<LeftoverDomain>> leftovers, Reported<?> progress) {
+        ClusterStatus known = with(leftovers.orElse(List.of()));
+        if (failures.stream().anyMatch(it -> it.host().isEmpty())) return known;
+        return leftovers
+                .whyUnknown()
+                .map("Leftovers of failed migrations are unknown (%s)."::formatted)
+                .or(() ->
+                        progress.whyUnknown()
+                                .map("The progress of migrations is unknown (%s)."::formatted))
+                .map(it ->
+                        known.with(
+                                new TaskFailure(
+                                        Optional.empty(),
+                                        "reports",
+                                        it,
+                                        "Check `systemctl status pacemaker` on the host that answers.")))
+                .orElse(known);
     }
 
     /// Returns a copy with one more failure.

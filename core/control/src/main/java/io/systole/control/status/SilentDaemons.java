@@ -19,7 +19,10 @@ final class SilentDaemons {
             var host = Optional.of(report.host());
             if (report instanceof HostReport.Outdated
                     && failures.stream()
-                            .noneMatch(it -> it.host().equals(host) && List.of("load", TaskFailure.DAEMON).contains(it.task())))
+                            .noneMatch(it ->
+                                    it.host().equals(host)
+                                            && List.of("load", TaskFailure.DAEMON)
+                                                    .contains(it.task())))
                 failures.add(
                         new TaskFailure(
                                 host,

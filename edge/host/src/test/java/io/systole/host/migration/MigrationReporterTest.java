@@ -135,7 +135,17 @@ class MigrationReporterTest {
 
     private Map<String, MigrationProgress> seen(Snapshot cluster) {
         return new ReportReader(new PacemakerTools(this::run), cluster::now)
-                .migrations(cluster.document());
+                .migrations(cluster.document())
+                .orElse(Map.of());
+    }
+
+    @Test
+    void aFailedQueryOfTheProgressIsUnknown() {
+        var reader =
+                new ReportReader(
+                        new PacemakerTools((_, _) -> new Programs.Result(102, "", "")),
+                        () -> BEGAN);
+        assertTrue(reader.migrations(migrating().document()).whyUnknown().isPresent());
     }
 
     /// The first answer may come too late on a busy machine.

@@ -118,7 +118,9 @@ class XenDomainMonitorTest {
 
     private List<String> reported() {
         return new ReportReader(xen1.tools, () -> now)
-                .leftovers(document).stream().map(LeftoverDomain::sentence).toList();
+                .leftovers(document).orElse(List.of()).stream()
+                        .map(LeftoverDomain::sentence)
+                        .toList();
     }
 
     private void assertKept(String... reasons) {
@@ -267,10 +269,11 @@ class XenDomainMonitorTest {
                                         .formatted(xen2.tools.attribute("systole-xen").get("xen2")),
                                 ""));
         var reported = new ReportReader(tools, () -> now);
-        assertEquals(1, reported.leftovers(document).size());
+        assertEquals(1, reported.leftovers(document).orElse(List.of()).size());
         isDown.set(true);
+        assertTrue(new ReportReader(tools, () -> now).leftovers(document).whyUnknown().isPresent());
         now = now.plusSeconds(5);
-        assertEquals(1, reported.leftovers(document).size());
+        assertEquals(1, reported.leftovers(document).orElse(List.of()).size());
     }
 
     @Test

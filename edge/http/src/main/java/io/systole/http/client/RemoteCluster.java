@@ -365,7 +365,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     @Override
-    public Map<String, MigrationProgress> migrations() {
+    public Reported<Map<String, MigrationProgress>> migrationProgress() {
         record Copying(
                 Optional<Double> share,
                 OptionalLong rate,
@@ -383,11 +383,11 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
             resource.migration()
                     .flatMap(Copying::progress)
                     .ifPresent(it -> progress.put(resource.id(), it));
-        return progress;
+        return new Reported.Known<>(progress);
     }
 
     @Override
-    public List<LeftoverDomain> leftoverDomains() {
+    public Reported<List<LeftoverDomain>> leftoverDomains() {
         return leftovers.of(server);
     }
 

@@ -1,6 +1,7 @@
 package io.systole.http.client;
 
 import io.systole.control.report.LeftoverDomain;
+import io.systole.control.report.Reported;
 import java.time.Duration;
 import java.util.List;
 
@@ -8,16 +9,18 @@ import java.util.List;
 final class RemoteLeftovers {
     private static final long PAUSE = Duration.ofSeconds(5).toNanos();
 
-    private List<LeftoverDomain> leftovers = List.of();
+    private Reported<List<LeftoverDomain>> leftovers = new Reported.Known<>(List.of());
     private long askedAt = System.nanoTime() - PAUSE;
 
-    synchronized List<LeftoverDomain> of(RemoteServer server) {
+    synchronized Reported<List<LeftoverDomain>> of(RemoteServer server) {
         record State(List<LeftoverDomain> troubles) {}
         if (System.nanoTime() - askedAt < PAUSE) return leftovers;
         try {
-            leftovers = server.get("/v1/state", State.class).troubles();
+            leftovers = new Reported.Known<>(server.get("/v1/state", State.class).troubles());
         } catch (RemoteException failure) {
             // Keep the last list, so that a waiting command outlasts a restart of the server.
+            if (leftovers.orElse(List.of()).isEmpty())
+                leftovers = new Reported.Unknown<>(String.valueOf(failure.getMessage()));
         }
         askedAt = System.nanoTime();
         return leftovers;

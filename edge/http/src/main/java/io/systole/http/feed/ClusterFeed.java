@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.edit.ConfigurationDifference;
 import io.systole.control.history.ClusterEventFinder;
+import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
 import io.systole.control.report.TaskFailure;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -51,6 +53,7 @@ public final class ClusterFeed implements AutoCloseable {
     private final DecisionWatch decisions;
     private final ClusterEventFinder messages;
     private Reported<List<PastFencing>> fencings;
+    private Reported<List<LeftoverDomain>> leftovers = new Reported.Known<>(List.of());
     private final Thread thread;
     private volatile FeedSnapshot latest;
 
@@ -152,7 +155,7 @@ public final class ClusterFeed implements AutoCloseable {
 
     /// Whether the leftover domains have changed, which happens without a change of the CIB.
     private boolean haveLeftoversChanged() {
-        return !cluster.leftoverDomains().equals(latest.status().troubles());
+        return !cluster.leftoverDomains().equals(leftovers);
     }
 
     private boolean isOutdated(ClusterView view) {
@@ -225,11 +228,13 @@ public final class ClusterFeed implements AutoCloseable {
     private FeedSnapshot computeSnapshot(Element document) {
         var snapshot = new Snapshot(document, time.instant(), policy, cluster.reports());
         var view = ClusterView.of(snapshot);
+        var progress = cluster.migrationProgress();
+        leftovers = cluster.leftoverDomains();
         return FeedSnapshot.of(
                 snapshot,
                 view,
-                ClusterStatus.of(snapshot, view, cluster.migrations())
-                        .with(cluster.leftoverDomains()),
+                ClusterStatus.of(snapshot, view, progress.orElse(Map.of()))
+                        .with(leftovers, progress),
                 name);
     }
 
@@ -249,7 +254,8 @@ public final class ClusterFeed implements AutoCloseable {
                         .anyMatch(it -> it.state() == PlacedResource.State.MIGRATING);
         if (!isMigrating) return;
         var progress = new ArrayList<Event>();
-        cluster.migrations()
+        cluster.migrationProgress()
+                .orElse(Map.of())
                 .forEach((resource, it) ->
                         progress.add(
                                 new Event.Progress(

@@ -269,7 +269,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public Map<String, MigrationProgress> migrations() {
+    public Reported<Map<String, MigrationProgress>> migrationProgress() {
         return reader.migrations(document());
     }
 
@@ -329,7 +329,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public List<LeftoverDomain> leftoverDomains() {
+    public Reported<List<LeftoverDomain>> leftoverDomains() {
         return reader.leftovers(document());
     }
 

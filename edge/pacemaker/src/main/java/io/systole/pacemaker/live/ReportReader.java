@@ -14,6 +14,7 @@ import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.ReportType;
+import io.systole.control.report.Reported;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.xen.XenDomainReport;
 import io.systole.control.xen.XenPollSchedule;
@@ -56,7 +57,7 @@ public final class ReportReader {
 
     private final XenPollSchedule schedule = new XenPollSchedule();
     private List<XenDomainReport> domains = List.of();
-    private List<LeftoverDomain> leftovers = List.of();
+    private Reported<List<LeftoverDomain>> leftovers = new Reported.Known<>(List.of());
 
     public ReportReader(PacemakerTools tools, InstantSource clock) {
         this.tools = tools;
@@ -97,9 +98,7 @@ public final class ReportReader {
         return DaemonReports.ofHosts(
                 new PrecheckReports(all, document, now).combined(latest),
                 all.passedOn(),
-                unknown.map(List::of)
-                        .orElseGet(() ->
-                                FailureReports.of(all, document, now)));
+                unknown.map(List::of).orElseGet(() -> FailureReports.of(all, document, now)));
     }
 
     public PrecheckReports precheckReports(Element document) {
@@ -142,7 +141,7 @@ public final class ReportReader {
     }
 
     /// Returns the progress by resource. Queries the cluster only while something migrates.
-    public synchronized Map<String, MigrationProgress> migrations(Element document) {
+    public synchronized Reported<Map<String, MigrationProgress>> migrations(Element document) {
         var found = new TreeMap<String, MigrationProgress>();
         for (RecordedMigration it : OperationHistories.of(document).migrations()) {
             if (!it.isDeparture() || !it.isPending()) continue;
@@ -151,26 +150,33 @@ public final class ReportReader {
                 progress = query(List.of(MigrationProgress.TYPE));
                 progressAt = clock.instant();
             }
+            if (progress.error().isPresent()) return new Reported.Unknown<>(progress.error().get());
             progress.read(MigrationProgress.TYPE, new NodeName(it.host()), progressAt)
                     .current()
                     .map(ofHost -> ofHost.get(it.resource()))
                     .ifPresent(own -> found.put(it.resource(), own));
         }
-        return found;
+        return new Reported.Known<>(found);
     }
 
-    public synchronized List<LeftoverDomain> leftovers(Element document) {
+    /// After a failed query the leftovers that were known remain; if there were none, the result is unknown.
+    public synchronized Reported<List<LeftoverDomain>> leftovers(Element document) {
         Instant now = clock.instant();
         if (!schedule.isDue(document, now)) return leftovers;
+        Optional<String> error = Optional.empty();
         try {
             domains = XenReport.current(tools.reports(XenReport.TYPE), now);
-        } catch (ToolException unknown) {
-            // Keep the last reports: a failed query is no all-clear.
+        } catch (ToolException failure) {
+            error = Optional.of(failure.getMessage());
         }
-        leftovers =
+        List<LeftoverDomain> found =
                 domains.isEmpty()
                         ? List.of()
                         : XenProblems.of(domains, new XenResources(document, now));
+        leftovers =
+                found.isEmpty() && error.isPresent()
+                        ? new Reported.Unknown<>(error.get())
+                        : new Reported.Known<>(found);
         schedule.polled(now, clock.instant(), domains);
         return leftovers;
     }

@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -107,7 +108,9 @@ final class OperatorProgram {
     /// Which share of each VM has left its host.
     private String progress() {
         var shares = new TreeMap<String, Double>();
-        cluster.migrations().forEach((vm, progress) -> shares.put(vm, progress.share()));
+        cluster.migrationProgress()
+                .orElse(Map.of())
+                .forEach((vm, progress) -> shares.put(vm, progress.share()));
         return shares.toString();
     }
 
