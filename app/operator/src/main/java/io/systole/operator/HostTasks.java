@@ -7,12 +7,12 @@ import io.systole.control.report.TaskFailure;
 import io.systole.control.view.Snapshot;
 import io.systole.host.definition.HelperDefinitions;
 import io.systole.host.facts.FactReporter;
-import io.systole.host.migration.LoadReporter;
+import io.systole.host.facts.XenDomainMonitor;
+import io.systole.host.load.LoadReporter;
 import io.systole.host.migration.LocalHypervisor;
 import io.systole.host.migration.MigrationReporter;
-import io.systole.host.migration.PrecheckRunner;
-import io.systole.host.xen.XenDomainMonitor;
-import io.systole.host.xen.Xl;
+import io.systole.host.precheck.PrecheckRunner;
+import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.operator.PeriodicTask.Pause;
@@ -20,7 +20,6 @@ import io.systole.pacemaker.live.FailingTasks;
 import io.systole.pacemaker.live.LiveCluster;
 import io.systole.pacemaker.live.ReportReader;
 import io.systole.pacemaker.tools.PacemakerTools;
-import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +38,8 @@ record HostTasks(
         FailingTasks tasks,
         InstantSource clock,
         Consumer<String> log) {
+
+    private static final RootHelper HELPER = RootHelper.ofThisHost();
 
     /// @param balancer runs after each measurement of the load
     void start(Balancer balancer) {
@@ -68,7 +69,7 @@ record HostTasks(
                 new MigrationReporter(
                         host,
                         tools,
-                        LocalHypervisor.ofThisHost(),
+                        new LocalHypervisor(HELPER),
                         tasks.task(
                                 "hypervisor", "The progress of migrations is no longer missing."),
                         log);
@@ -84,12 +85,7 @@ record HostTasks(
         String recovery = "Xen's domains are listed again.";
         var monitor =
                 new XenDomainMonitor(
-                        Xl.ofThisHost(),
-                        tools,
-                        cluster::document,
-                        clock,
-                        tasks.task("xen", recovery),
-                        log);
+                        HELPER, tools, cluster::document, clock, tasks.task("xen", recovery), log);
         repeat(
                 "xen",
                 Pause.of(Duration.ofSeconds(1)),
@@ -102,13 +98,7 @@ record HostTasks(
         String recovery = "This host's domains are reported again.";
         var reporter =
                 new FactReporter(
-                        host,
-                        Programs.ofThisHost(),
-                        Xl.ofThisHost(),
-                        Path.of("/"),
-                        this::snapshot,
-                        tasks.task("facts", recovery),
-                        log);
+                        host, tools, HELPER, this::snapshot, tasks.task("facts", recovery), log);
         repeat(
                 "facts",
                 Pause.of(FactReporter.PAUSE),
@@ -124,7 +114,7 @@ record HostTasks(
                 new GuestFollower(
                         host,
                         cluster,
-                        new HelperDefinitions(LocalHypervisor.HELPER, cluster),
+                        new HelperDefinitions(HELPER, cluster),
                         vm -> reports.precheckReports(cluster.document()).areCopiesEqual(vm),
                         clock,
                         tasks.task(
@@ -151,7 +141,7 @@ record HostTasks(
                         host,
                         cluster,
                         vm -> cluster.cleanUp(vm, host),
-                        new HelperDefinitions(LocalHypervisor.HELPER, cluster),
+                        new HelperDefinitions(HELPER, cluster),
                         clock,
                         tasks.task("definitions", "This host's definitions are up to date again."),
                         log);
@@ -184,7 +174,7 @@ record HostTasks(
                 new PrecheckRunner(
                         host,
                         tools,
-                        LocalHypervisor.HELPER,
+                        HELPER,
                         facts,
                         findings,
                         this::snapshot,
@@ -206,8 +196,10 @@ record HostTasks(
         var reporter =
                 new LoadReporter(
                         host,
-                        tasks.task("load", "The load of this host is measured again."),
-                        tasks.task("load", "The load of each VM is measured again."));
+                        tools,
+                        HELPER,
+                        Path.of("/proc"),
+                        tasks.task("load", "The load of this host is measured again."));
         repeat(
                 "balance",
                 () -> Thread.sleep(reporter.pause()),

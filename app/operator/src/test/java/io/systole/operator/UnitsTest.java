@@ -44,11 +44,4 @@ class UnitsTest {
             }
         }
     }
-
-    @Test
-    void systoledCanAskLibvirtWhileTheHostShutsDown() throws IOException {
-        assertTrue(
-                Files.readAllLines(UNITS.resolve("systoled.service")).stream()
-                        .anyMatch(line -> line.matches("After=(.* )?polkit\\.service( .*)?")));
-    }
 }

@@ -11,13 +11,14 @@ import java.time.Instant;
 /// One simulated host in the protocol of definitions: its copies, and its `systoled` with the real [GuestFollower] and
 /// [CopyRepairer].
 public final class DefinitionHost {
-    private static final TaskStatus UNREAD = new TaskStatus() {
-        @Override
-        public void failed(String problem, String advice) {}
+    private static final TaskStatus UNREAD =
+            new TaskStatus() {
+                @Override
+                public void failed(String problem, String advice) {}
 
-        @Override
-        public void succeeded() {}
-    };
+                @Override
+                public void succeeded() {}
+            };
 
     private final SimulatedCluster cluster;
     private final SimulatedDefinitions definitions;
@@ -29,7 +30,12 @@ public final class DefinitionHost {
     private int generation = -1;
     private Instant downUntil = Instant.EPOCH;
 
-    DefinitionHost(SimulatedCluster cluster, SimulatedDefinitions definitions, SimulatedTime time, SimulatedThreads threads, NodeName name) {
+    DefinitionHost(
+            SimulatedCluster cluster,
+            SimulatedDefinitions definitions,
+            SimulatedTime time,
+            SimulatedThreads threads,
+            NodeName name) {
         this.cluster = cluster;
         this.definitions = definitions;
         this.time = time;
@@ -77,12 +83,22 @@ public final class DefinitionHost {
     /// Starts the daemon whenever it is due, as systemd does.
     void keepDaemonRunning() {
         time.after(Duration.ofSeconds(1), this::keepDaemonRunning);
-        if (generation == steps.generation() || !cluster.host(name).isUp() || time.now().isBefore(downUntil)) return;
+        if (generation == steps.generation()
+                || !cluster.host(name).isUp()
+                || time.now().isBefore(downUntil)) return;
         generation = steps.generation();
         steps.hinder(Duration.ZERO);
         DefinitionHelper helper = definitions.altered(helper());
         var follower = new GuestFollower(name, cib, helper, _ -> true, time::now, UNREAD, _ -> {});
-        var repairer = new CopyRepairer(name, cib, vm -> cluster.cleanUp(vm, name), helper, time::now, UNREAD, _ -> {});
+        var repairer =
+                new CopyRepairer(
+                        name,
+                        cib,
+                        vm -> cluster.cleanUp(vm, name),
+                        helper,
+                        time::now,
+                        UNREAD,
+                        _ -> {});
         repeat(generation, GuestFollower.PAUSE, follower::update);
         repeat(generation, CopyRepairer.PAUSE, repairer::update);
     }

@@ -44,11 +44,13 @@ final class HostCib implements CibStore {
     @Override
     public ClusterReply change(Element basis, Element changed) {
         try {
-            return steps.take(StepFault.Step.CHANGE_CIB, () -> {
-                if (!isDetached()) return cluster.change(basis, changed);
-                detached = changed;
-                return ClusterReply.accepted();
-            });
+            return steps.take(
+                    StepFault.Step.CHANGE_CIB,
+                    () -> {
+                        if (!isDetached()) return cluster.change(basis, changed);
+                        detached = changed;
+                        return ClusterReply.accepted();
+                    });
         } catch (IOException failure) {
             return new ClusterReply.Refused(String.valueOf(failure.getMessage()));
         }

@@ -70,13 +70,14 @@ final class HostSteps {
     /// Runs a task. It gets a thread only if it may have to sleep.
     void run(Runnable task) {
         armed.removeIf(it -> it.expiry.isBefore(cluster.now()));
-        Runnable mortal = () -> {
-            try {
-                task.run();
-            } catch (Killed killed) {
-                // What the task has done so far stays.
-            }
-        };
+        Runnable mortal =
+                () -> {
+                    try {
+                        task.run();
+                    } catch (Killed killed) {
+                        // What the task has done so far stays.
+                    }
+                };
         if (armed.stream().anyMatch(it -> it.fault.sleeps())) threads.start(mortal);
         else mortal.run();
     }

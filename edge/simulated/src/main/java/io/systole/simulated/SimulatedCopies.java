@@ -60,29 +60,59 @@ public final class SimulatedCopies {
 
     private Reply read(String vm) throws IOException {
         checkUp();
-        return of(vm).map(it -> new Reply(DomainHosts.Outcome.OK, String.join("\n", "0", it.digest(), String.join(",", it.versions().stream().map(DefinitionVersion::format).toList()), it.text())))
+        return of(vm).map(it ->
+                        new Reply(
+                                DomainHosts.Outcome.OK,
+                                String.join(
+                                        "\n",
+                                        "0",
+                                        it.digest(),
+                                        String.join(
+                                                ",",
+                                                it.versions().stream()
+                                                        .map(DefinitionVersion::format)
+                                                        .toList()),
+                                        it.text())))
                 .orElse(new Reply(DomainHosts.Outcome.ABSENT, ""));
     }
 
     /// @param parts the digest that the file must have, the versions, and the text
     private Reply write(String vm, String[] parts, HostSteps caller) throws IOException {
-        var next = new DefinitionCopy(parts[2], DefinitionCopy.digest(parts[2].getBytes(UTF_8)), Instant.EPOCH, DefinitionCopy.parseVersions(parts[1]));
-        caller.take(StepFault.Step.WRITE_VERSIONS, () -> {
-            checkUnchanged(vm, parts[0], next);
-            return copies.computeIfPresent(vm, (_, it) -> new DefinitionCopy(it.text(), it.digest(), it.modified(), next.versions()));
-        });
-        return caller.take(StepFault.Step.WRITE, () -> {
-            // The script holds a lock instead.
-            checkUnchanged(vm, parts[0], next);
-            put(vm, next);
-            return new Reply(DomainHosts.Outcome.OK, "");
-        });
+        var next =
+                new DefinitionCopy(
+                        parts[2],
+                        DefinitionCopy.digest(parts[2].getBytes(UTF_8)),
+                        Instant.EPOCH,
+                        DefinitionCopy.parseVersions(parts[1]));
+        caller.take(
+                StepFault.Step.WRITE_VERSIONS,
+                () -> {
+                    checkUnchanged(vm, parts[0], next);
+                    return copies.computeIfPresent(
+                            vm,
+                            (_, it) ->
+                                    new DefinitionCopy(
+                                            it.text(),
+                                            it.digest(),
+                                            it.modified(),
+                                            next.versions()));
+                });
+        return caller.take(
+                StepFault.Step.WRITE,
+                () -> {
+                    // The script holds a lock instead.
+                    checkUnchanged(vm, parts[0], next);
+                    put(vm, next);
+                    return new Reply(DomainHosts.Outcome.OK, "");
+                });
     }
 
-    private void checkUnchanged(String vm, String expected, DefinitionCopy next) throws IOException {
+    private void checkUnchanged(String vm, String expected, DefinitionCopy next)
+            throws IOException {
         checkUp();
         String digest = of(vm).map(DefinitionCopy::digest).orElse("");
-        if (!digest.equals(expected) && !digest.equals(next.digest())) throw new IOException(vm + " has changed meanwhile");
+        if (!digest.equals(expected) && !digest.equals(next.digest()))
+            throw new IOException(vm + " has changed meanwhile");
     }
 
     private void checkUp() throws IOException {

@@ -40,7 +40,11 @@ public final class SimulatedDefinitions implements ActualResources.Listener {
             var first = DefinitionCopy.next(guest.definition(1, guest.image()), Stream.empty());
             hosts.values().forEach(it -> it.copies().put(vm, first));
             Element document = cluster.document();
-            cluster.change(document, DefinitionNotes.NONE.withVersion(first.version().orElseThrow(), List.of()).in(document, vm));
+            cluster.change(
+                    document,
+                    DefinitionNotes.NONE
+                            .withVersion(first.version().orElseThrow(), List.of())
+                            .in(document, vm));
         }
     }
 
@@ -64,14 +68,18 @@ public final class SimulatedDefinitions implements ActualResources.Listener {
     @Override
     public void starting(String resource, NodeName host) {
         starting.remove(resource);
-        host(host).copies().of(resource).ifPresent(it -> starting.put(resource, new Read(it, cluster.now())));
+        host(host)
+                .copies()
+                .of(resource)
+                .ifPresent(it -> starting.put(resource, new Read(it, cluster.now())));
     }
 
     @Override
     public void started(String resource, NodeName host) {
         if (!starting.containsKey(resource)) starting(resource, host);
         Read read = starting.remove(resource);
-        if (read != null) guest(resource).boot(host, SimulatedGuest.parse(read.copy.text()), read.at);
+        if (read != null)
+            guest(resource).boot(host, SimulatedGuest.parse(read.copy.text()), read.at);
     }
 
     /// libvirt's hook saves the state.

@@ -27,7 +27,14 @@ import java.util.stream.Stream;
 /// An operator's `systole edit` of a simulated VM, in the steps of the real command. It changes the number of CPUs. If the VM is
 /// kept down for an outdated disk, it also puts in the image that `why` names; if the current version is out of reach, the one that
 /// has the data.
-record SimulatedEdit(SimulatedCluster cluster, CibStore cib, DomainHosts hosts, NodeName here, String vm, SimulatedGuest guest) implements Runnable {
+record SimulatedEdit(
+        SimulatedCluster cluster,
+        CibStore cib,
+        DomainHosts hosts,
+        NodeName here,
+        String vm,
+        SimulatedGuest guest)
+        implements Runnable {
     private static final int ATTEMPTS = 10;
 
     @Override
@@ -35,7 +42,10 @@ record SimulatedEdit(SimulatedCluster cluster, CibStore cib, DomainHosts hosts, 
         DefinitionNotes notes = DefinitionNotes.of(cib.document(), vm);
         Optional<NodeName> active = ActiveOnHost.hosts(cib.document(), vm).stream().findFirst();
         NodeName home = active.orElse(here);
-        List<NodeName> all = Stream.concat(Stream.of(home), CibValues.hosts(cib.document()).keySet().stream()).distinct().toList();
+        List<NodeName> all =
+                Stream.concat(Stream.of(home), CibValues.hosts(cib.document()).keySet().stream())
+                        .distinct()
+                        .toList();
         var copies = new LinkedHashMap<NodeName, DefinitionCopy>();
         var unreachable = new ArrayList<NodeName>();
         for (NodeName host : all) {
@@ -47,19 +57,50 @@ record SimulatedEdit(SimulatedCluster cluster, CibStore cib, DomainHosts hosts, 
 
         String text = guest.definition(1, guest.image());
         String digest = "-".repeat(8);
-        if (CopyChoice.among(copies, notes.version(), Optional.empty()) instanceof CopyChoice.Chosen chosen) {
+        if (CopyChoice.among(copies, notes.version(), Optional.empty())
+                instanceof CopyChoice.Chosen chosen) {
             Definition former = SimulatedGuest.parse(chosen.copy().text());
-            String image = notes.outdatedDisks().stream().filter(_ -> active.isEmpty()).map(OutdatedDisk::used).findFirst().orElse(SimulatedGuest.image(former));
+            String image =
+                    notes.outdatedDisks().stream()
+                            .filter(_ -> active.isEmpty())
+                            .map(OutdatedDisk::used)
+                            .findFirst()
+                            .orElse(SimulatedGuest.image(former));
             text = guest.definition(former.cpus() % 3 + 1, image);
             digest = chosen.copy().digest();
         }
-        var pending = Stream.concat(notes.pendingEdits().stream(), Stream.of(PendingEdit.of("cpus", digest))).toList();
-        if (!change(it -> DefinitionNotes.of(it, vm).withPendingEdits(pending.stream()).in(EditedDefinitions.withRestartNeeded(it, vm, cluster.now()), vm))) return;
+        var pending =
+                Stream.concat(
+                                notes.pendingEdits().stream(),
+                                Stream.of(PendingEdit.of("cpus", digest)))
+                        .toList();
+        if (!change(
+                it ->
+                        DefinitionNotes.of(it, vm)
+                                .withPendingEdits(pending.stream())
+                                .in(
+                                        EditedDefinitions.withRestartNeeded(it, vm, cluster.now()),
+                                        vm))) return;
 
-        var next = DefinitionCopy.next(text, Stream.concat(notes.version().stream(), copies.values().stream().flatMap(it -> it.versions().stream())));
+        var next =
+                DefinitionCopy.next(
+                        text,
+                        Stream.concat(
+                                notes.version().stream(),
+                                copies.values().stream().flatMap(it -> it.versions().stream())));
         for (NodeName host : all)
-            if (!unreachable.contains(host) && !hosts.execute(host, List.of(next.write(vm, Optional.ofNullable(copies.get(host))))).getFirst().isOk()) return;
-        var written = new WrittenEdit(SimulatedGuest.parse(text), next.version().orElseThrow(), unreachable, false);
+            if (!unreachable.contains(host)
+                    && !hosts.execute(
+                                    host,
+                                    List.of(next.write(vm, Optional.ofNullable(copies.get(host)))))
+                            .getFirst()
+                            .isOk()) return;
+        var written =
+                new WrittenEdit(
+                        SimulatedGuest.parse(text),
+                        next.version().orElseThrow(),
+                        unreachable,
+                        false);
         change(it -> written.appliedTo(DefinitionNotes.of(it, vm)).in(it, vm));
     }
 

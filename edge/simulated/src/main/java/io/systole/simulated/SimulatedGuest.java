@@ -16,7 +16,14 @@ public final class SimulatedGuest {
     /// @param readAt    when the agent has read the definition
     /// @param lastWrite the latest write that the image has
     /// @param state     the latest change that the restored state has
-    public record Boot(NodeName host, Instant readAt, String image, long lastWrite, boolean lostWrites, long state, boolean lostState) {}
+    public record Boot(
+            NodeName host,
+            Instant readAt,
+            String image,
+            long lastWrite,
+            boolean lostWrites,
+            long state,
+            boolean lostState) {}
 
     private final String name;
     private final Map<String, Long> lastWrites = new HashMap<>();
@@ -95,7 +102,15 @@ public final class SimulatedGuest {
     void boot(NodeName host, Definition definition, Instant readAt) {
         String named = image(definition);
         long lastWrite = lastWrites.getOrDefault(named, 0L);
-        boots.add(new Boot(host, readAt, named, lastWrite, lastWrite < writes, savedState, hasUnsavedState()));
+        boots.add(
+                new Boot(
+                        host,
+                        readAt,
+                        named,
+                        lastWrite,
+                        lastWrite < writes,
+                        savedState,
+                        hasUnsavedState()));
         state = savedState;
         cpus = definition.cpus();
         writeTo(named);
@@ -113,7 +128,10 @@ public final class SimulatedGuest {
 
     private String chain(String top) {
         String below = backingFiles.get(top);
-        return below == null ? "" : "<backingStore type='file'><source file='%s'/>%s</backingStore>".formatted(below, chain(below));
+        return below == null
+                ? ""
+                : "<backingStore type='file'><source file='%s'/>%s</backingStore>"
+                        .formatted(below, chain(below));
     }
 
     String definition(int definedCpus, String definedImage) {
@@ -130,7 +148,8 @@ public final class SimulatedGuest {
             <disk type='file'><driver name='qemu' type='qcow2'/><source file='%s'/>%s<target dev='vda'/></disk>
           </devices>
         </domain>
-        """.formatted(name, count, top, chain);
+        """
+                .formatted(name, count, top, chain);
     }
 
     static Definition parse(String text) {

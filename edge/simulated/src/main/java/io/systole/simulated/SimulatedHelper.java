@@ -38,12 +38,21 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
     private final CopyExchange exchange;
     private final Map<String, Seen> seen = new HashMap<>();
 
-    SimulatedHelper(SimulatedCluster cluster, SimulatedDefinitions definitions, NodeName host, HostSteps steps) {
+    SimulatedHelper(
+            SimulatedCluster cluster,
+            SimulatedDefinitions definitions,
+            NodeName host,
+            HostSteps steps) {
         this.cluster = cluster;
         this.definitions = definitions;
         this.host = host;
         this.steps = steps;
-        exchange = new CopyExchange(host, cluster.hosts().stream().map(SimulatedHost::name).toList(), this, this);
+        exchange =
+                new CopyExchange(
+                        host,
+                        cluster.hosts().stream().map(SimulatedHost::name).toList(),
+                        this,
+                        this);
     }
 
     private static Guest guest(String vm) {
@@ -57,19 +66,28 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
 
     @Override
     public Inspection inspect(List<String> vms) throws IOException {
-        return steps.take(StepFault.Step.INSPECT, () -> {
-            var reports = new ArrayList<GuestReport>();
-            for (String vm : vms)
-                if (cluster.running().runs(vm, host))
-                    definitions.host(host).copies().of(vm).ifPresent(it -> reports.add(inspect(vm, it)));
-            return new Inspection(reports, List.of());
-        });
+        return steps.take(
+                StepFault.Step.INSPECT,
+                () -> {
+                    var reports = new ArrayList<GuestReport>();
+                    for (String vm : vms)
+                        if (cluster.running().runs(vm, host))
+                            definitions
+                                    .host(host)
+                                    .copies()
+                                    .of(vm)
+                                    .ifPresent(it -> reports.add(inspect(vm, it)));
+                    return new Inspection(reports, List.of());
+                });
     }
 
     private GuestReport inspect(String vm, DefinitionCopy copy) {
         SimulatedGuest guest = definitions.guest(vm);
         Seen last = seen.get(vm);
-        GuestReport report = last != null && last.guest.equals(guest.live()) && last.copy.equals(copy) ? last.report : report(vm, copy, guest.live());
+        GuestReport report =
+                last != null && last.guest.equals(guest.live()) && last.copy.equals(copy)
+                        ? last.report
+                        : report(vm, copy, guest.live());
         seen.put(vm, new Seen(guest.live(), copy, report, cluster.now()));
         if (guest.hasUnsavedState()) steps.run(() -> saveState(vm));
         steps.checkAlive();
@@ -78,12 +96,19 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
 
     private static GuestReport report(String vm, DefinitionCopy copy, Definition guest) {
         Definition defined = SimulatedGuest.parse(copy.text());
-        return new GuestReport(vm, copy.digest(), copy.version().isEmpty(), DomainComparison.images(defined), DomainComparison.between(defined, guest));
+        return new GuestReport(
+                vm,
+                copy.digest(),
+                copy.version().isEmpty(),
+                DomainComparison.images(defined),
+                DomainComparison.between(defined, guest));
     }
 
     private void saveState(String vm) {
         try {
-            steps.take(StepFault.Step.SAVE_STATE, () -> cluster.running().runs(vm, host) ? definitions.guest(vm).saveState() : 0);
+            steps.take(
+                    StepFault.Step.SAVE_STATE,
+                    () -> cluster.running().runs(vm, host) ? definitions.guest(vm).saveState() : 0);
         } catch (IOException unsaved) {
             // The next inspection tries again.
         }
@@ -91,15 +116,19 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
 
     @Override
     public Copies compare(Map<String, DefinitionVersion> versions) throws IOException {
-        return steps.take(StepFault.Step.COMPARE, () -> {
-            var reports = new ArrayList<CopyReport>();
-            for (var it : versions.entrySet()) reports.add(exchange.report(guest(it.getKey()), it.getValue()));
-            return new Copies(reports, List.of());
-        });
+        return steps.take(
+                StepFault.Step.COMPARE,
+                () -> {
+                    var reports = new ArrayList<CopyReport>();
+                    for (var it : versions.entrySet())
+                        reports.add(exchange.report(guest(it.getKey()), it.getValue()));
+                    return new Copies(reports, List.of());
+                });
     }
 
     @Override
-    public Copies fetch(Map<String, DefinitionVersion> versions, List<NodeName> sources) throws IOException {
+    public Copies fetch(Map<String, DefinitionVersion> versions, List<NodeName> sources)
+            throws IOException {
         var wanted = new LinkedHashMap<Guest, DefinitionVersion>();
         versions.forEach((vm, version) -> wanted.put(guest(vm), version));
         List<String> errors = exchange.fetch(wanted, sources);
@@ -107,9 +136,12 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
     }
 
     @Override
-    public NewVersion follow(String vm, DefinitionVersion current, List<String> devices, List<NodeName> peers) throws IOException {
+    public NewVersion follow(
+            String vm, DefinitionVersion current, List<String> devices, List<NodeName> peers)
+            throws IOException {
         Seen last = seen.get(vm);
-        if (last == null || last.at.plus(MEMORY).isBefore(cluster.now())) throw new IOException("the guest has not been seen here lately");
+        if (last == null || last.at.plus(MEMORY).isBefore(cluster.now()))
+            throw new IOException("the guest has not been seen here lately");
         return exchange.follow(guest(vm), current, last.guest, devices, peers);
     }
 
@@ -124,7 +156,8 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
     }
 
     @Override
-    public List<NodeName> inParallel(List<NodeName> hosts, Duration timeout, Predicate<NodeName> action) {
+    public List<NodeName> inParallel(
+            List<NodeName> hosts, Duration timeout, Predicate<NodeName> action) {
         var results = new LinkedHashMap<NodeName, Boolean>();
         for (NodeName it : hosts) steps.run(() -> results.put(it, action.test(it)));
         steps.checkAlive();

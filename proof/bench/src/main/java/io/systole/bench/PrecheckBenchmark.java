@@ -9,9 +9,8 @@ import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
 import io.systole.host.facts.FactReporter;
 import io.systole.host.helper.HelperService;
-import io.systole.host.migration.PrecheckRunner;
+import io.systole.host.precheck.PrecheckRunner;
 import io.systole.host.ssh.SshHosts;
-import io.systole.host.xen.Xl;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.live.ReportReader;
 import io.systole.pacemaker.tools.PacemakerTools;
@@ -96,9 +95,7 @@ public final class PrecheckBenchmark implements TaskStatus {
         var documents = new ArrayList<>(List.of(cluster.document()));
         Supplier<Snapshot> now =
                 () -> new Snapshot(documents.getFirst(), Instant.now(), cluster.choice());
-        var facts =
-                new FactReporter(
-                        host, programs, new Xl(helper), directory, now, this, System.err::println);
+        var facts = new FactReporter(host, tools, helper, now, this, System.err::println);
         var runner =
                 new PrecheckRunner(
                         host, tools, helper, facts, List::of, now, this, System.err::println);

@@ -64,6 +64,7 @@ class XenLeftoverIT {
         cluster.migrationsTake(Duration.ofMinutes(5));
         systole("drain --no-wait " + source);
         until("the receiver waits for the memory", () -> target.run("ss -Htlnp").contains("qemu"));
+        until("a quarter of it is sent", () -> systole("status").contains("25 %"));
         cluster.migrationsTake(Duration.ZERO);
         target.run("pkill -KILL -f 'xl [m]igrate-receive'");
 
@@ -147,12 +148,10 @@ class XenLeftoverIT {
     }
 
     @Test
-    void theScriptThatRunsAsRootDestroysNoGuest() {
+    void theRootHelperDestroysNoGuest() {
         String id = source.run("xl list vm1 | awk 'NR == 2 { print $2 }'").strip();
         for (String domain : List.of(id + " vm1", id + " vm1--incoming", "vm1 vm1--incoming"))
-            assertSays(
-                    " is not ",
-                    source.run("echo destroy " + domain + " | sh /opt/xen-domains || true"));
+            assertSays(" is not ", source.run(Systoled.asking("destroy " + domain)));
         assertSays("-b----", source.run("xl list " + id));
     }
 

@@ -24,12 +24,12 @@ class HypervisorKindTest {
                     "Definition.of",
                     "DomainComparison.isDomainXml",
                     "DomainInventory.kindOf",
-                    "GuestFollower.mayBeLibvirtVms",
                     "GuestKind.of",
                     "GuestKind.ofFile",
                     "GuestKind.ofLibvirt",
-                    "Hypervisor.isXen",
+                    "HookTrial.requireLibvirt",
                     "Hypervisor.kind",
+                    "LibvirtRunDirectory.of",
                     "XenResources.AGENT");
 
     /// These only name a kind, an agent or a parameter: tables, the parsers' results, and lists of all kinds.
@@ -53,6 +53,7 @@ class HypervisorKindTest {
                     "HostTasks.monitorXenDomains",
                     "Hypervisor.definition",
                     "SimulatedAgents.precheck",
+                    "SimulatedGuest.parse",
                     "XenConfig.parse");
 
     /// The constants, the agents' names, and the literals by which a kind can be told.
@@ -62,7 +63,9 @@ class HypervisorKindTest {
                             + "|\\b(QEMU|XL|XEN_LIBVIRT|LIBVIRT|XEN|XEN_FILE|XEN_RUNNING|GuestKind\\.OTHER)\\b(?=([^\"]*\"[^\"]*\")*[^\"]*$)"
                             + "|\"(Xen|VirtualDomain|xen|qemu|xmfile|/etc/xen/|xen:.*?)\"|(containsKey|has)\\(\"config\"\\)|instanceof GuestTool\\.");
 
-    private static final Pattern MEMBER = Pattern.compile("^ {4}(?: {4}(?=public|private|static))?(?=\\w)[^(=]*?(\\w+)(?:\\(| =|,$)");
+    private static final Pattern MEMBER =
+            Pattern.compile(
+                    "^ {4}(?: {4}(?=public|private|static))?(?=\\w)[^(=]*?(\\w+)(?:\\(| =|,$)");
 
     @Test
     void atMostTwelvePlacesAskForTheKind() throws IOException {
@@ -93,6 +96,7 @@ class HypervisorKindTest {
 
     private static boolean isChecked(Path file) {
         String path = file.toString();
-        return path.matches(".*/src/main/java/.*\\.java") && !path.contains("/io/systole/host/");
+        return path.matches(".*/src/main/java/.*\\.java")
+                && !path.contains("/io/systole/host/driver/");
     }
 }

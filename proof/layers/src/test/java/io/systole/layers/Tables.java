@@ -161,12 +161,14 @@ final class Tables {
                             files      |
                             protocol   |
                             ssh        |
-                            xen        | protocol
-                            facts      | files xen
-                            definition | protocol
-                            migration  | files protocol xen facts
+                            driver     | files protocol
                             state      | files
-                            helper     | files protocol ssh state
+                            helper     | files protocol ssh driver state
+                            facts      | protocol
+                            definition | protocol
+                            precheck   | protocol facts
+                            load       | protocol
+                            migration  | protocol
                             """),
                     Table.of(
                             "http",
@@ -223,7 +225,7 @@ final class Tables {
                     control    | . secret quorum definition edit report view workflow access text xen migration facts history replication load status why vm request plan execution comparison review diagnosis balance output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch live journal
-                    host       | files protocol ssh xen facts definition migration helper
+                    host       | files protocol ssh helper facts definition precheck load migration
                     """);
 
     /// Exported packages that only some modules may use: the package, then these modules.

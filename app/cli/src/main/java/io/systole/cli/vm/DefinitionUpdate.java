@@ -73,7 +73,9 @@ final class DefinitionUpdate {
                             .formatted(vm.id(), unmanageable.get()));
             notes.put(
                     vm.id(),
-                    it -> it.withOutdatedDisks(WrittenEdit.stillOutdated(it, wanted, acceptsOutdated)));
+                    it ->
+                            it.withOutdatedDisks(
+                                    WrittenEdit.stillOutdated(it, wanted, acceptsOutdated)));
             return new Result(
                     wanted,
                     List.of(),
@@ -105,7 +107,9 @@ final class DefinitionUpdate {
                                                 ? "starts without its latest data"
                                                 : "is still not started",
                                         disk.describe()));
-        UnaryOperator<DefinitionNotes> change = new WrittenEdit(definition, planned.version(), planned.lacking(), acceptsOutdated)::appliedTo;
+        UnaryOperator<DefinitionNotes> change =
+                new WrittenEdit(definition, planned.version(), planned.lacking(), acceptsOutdated)
+                        ::appliedTo;
         notes.put(vm.id(), change);
         boolean hasOwnDefinition = takeover.isDefinedElsewhere(vm.id());
         boolean isChanged =

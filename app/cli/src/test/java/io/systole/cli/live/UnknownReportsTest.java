@@ -215,6 +215,7 @@ class UnknownReportsTest extends SimulatedCommands {
             assertEquals(
                     1,
                     out.lines()
+                            .dropWhile(headline -> !headline.isEmpty())
                             .filter(it -> it.contains("systoled") && it.contains("on xen2"))
                             .count(),
                     out);

@@ -20,10 +20,6 @@ public interface Hypervisor {
                     : GuestKind.XL;
         }
 
-        public boolean isXen() {
-            return !parameters.containsKey("config");
-        }
-
         public String libvirtUri() {
             String uri = parameters.getOrDefault("hypervisor", "");
             return uri.isEmpty() ? "qemu:///system" : uri;

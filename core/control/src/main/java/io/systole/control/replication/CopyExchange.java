@@ -30,7 +30,8 @@ import java.util.function.Predicate;
 /// but can't force one.
 ///
 /// @param all all hosts of the cluster
-public record CopyExchange(NodeName here, List<NodeName> all, DomainHosts hosts, ThisHost thisHost) {
+public record CopyExchange(
+        NodeName here, List<NodeName> all, DomainHosts hosts, ThisHost thisHost) {
     /// What the exchange needs of the host that it runs on.
     public interface ThisHost {
         /// Returns empty if the file is missing.
@@ -40,7 +41,8 @@ public record CopyExchange(NodeName here, List<NodeName> all, DomainHosts hosts,
         boolean isShared(Guest vm);
 
         /// Runs the action for all hosts at once, and returns those for which it has succeeded in time. The others may continue.
-        List<NodeName> inParallel(List<NodeName> hosts, Duration timeout, Predicate<NodeName> action);
+        List<NodeName> inParallel(
+                List<NodeName> hosts, Duration timeout, Predicate<NodeName> action);
     }
 
     /// The timeout for pushing a new version to a host. A slower host fetches the version later by itself.
@@ -67,7 +69,9 @@ public record CopyExchange(NodeName here, List<NodeName> all, DomainHosts hosts,
             throws IOException {
         // Skip files on shared storage: while it is not mounted, they would land in the mount
         // point.
-        var open = new ArrayList<>(wanted.keySet().stream().filter(it -> !thisHost.isShared(it)).toList());
+        var open =
+                new ArrayList<>(
+                        wanted.keySet().stream().filter(it -> !thisHost.isShared(it)).toList());
         var errors = new LinkedHashSet<String>();
         for (NodeName source : sources) {
             var calls = new ArrayList<Call>();
@@ -109,8 +113,17 @@ public record CopyExchange(NodeName here, List<NodeName> all, DomainHosts hosts,
         String file = file(vm);
         if (thisHost.copy(vm).filter(it -> it.isAtLeast(current)).isEmpty())
             fetch(Map.of(vm, current), others);
-        DefinitionCopy base = thisHost.copy(vm).filter(it -> it.isAtLeast(current)).orElseThrow(() -> new IOException(file + " is not the current version, or was changed by hand"));
-        Definition definition = new DefinitionPrecheck(guest.kind(), base.text()).definition().orElseThrow(() -> new IOException(file + " is invalid"));
+        DefinitionCopy base =
+                thisHost.copy(vm)
+                        .filter(it -> it.isAtLeast(current))
+                        .orElseThrow(() ->
+                                new IOException(
+                                        file
+                                                + " is not the current version, or was changed by hand"));
+        Definition definition =
+                new DefinitionPrecheck(guest.kind(), base.text())
+                        .definition()
+                        .orElseThrow(() -> new IOException(file + " is invalid"));
         String text =
                 DomainEditor.adopting(
                                 definition,
@@ -122,12 +135,15 @@ public record CopyExchange(NodeName here, List<NodeName> all, DomainHosts hosts,
                         ? base
                         : DefinitionCopy.next(text, base.versions().stream());
         Reply written =
-                hosts.execute(here, List.of(next.write(file, Optional.of(base))))
-                        .getFirst();
+                hosts.execute(here, List.of(next.write(file, Optional.of(base)))).getFirst();
         if (!written.isOk()) throw new IOException(written.text().strip());
         var lacking = new ArrayList<>(thisHost.isShared(vm) ? List.of() : all);
         lacking.remove(here);
-        lacking.removeAll(thisHost.inParallel(others.stream().filter(lacking::contains).toList(), PUSH_TIMEOUT, it -> push(next, file, it)));
+        lacking.removeAll(
+                thisHost.inParallel(
+                        others.stream().filter(lacking::contains).toList(),
+                        PUSH_TIMEOUT,
+                        it -> push(next, file, it)));
         return new NewVersion(next.version().orElseThrow(), lacking);
     }
 

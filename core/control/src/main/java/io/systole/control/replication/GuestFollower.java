@@ -165,7 +165,9 @@ public final class GuestFollower {
         var active = new ActiveOnHost(document, histories);
         Set<String> here = new HashSet<>(active.on(host));
         for (RecordedMigration it : histories.migrations())
-            if (it.isDeparture() && it.goesTo(host.value()) && active.on(new NodeName(it.source())).contains(it.resource()))
+            if (it.isDeparture()
+                    && it.goesTo(host.value())
+                    && active.on(new NodeName(it.source())).contains(it.resource()))
                 here.add(it.resource());
         return ResourceSettings.all(document)
                 .filter(it -> it.is("primitive") && mayBeVm(it))
@@ -176,7 +178,8 @@ public final class GuestFollower {
 
     /// A resource without a type has that of its template.
     private static boolean mayBeVm(Element primitive) {
-        return primitive.attribute("type")
+        return primitive
+                .attribute("type")
                 .map(it -> new AgentName(primitive.attribute("class", ""), "", it).isLibvirtOrXen())
                 .orElse(true);
     }

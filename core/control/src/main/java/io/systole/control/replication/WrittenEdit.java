@@ -13,15 +13,26 @@ import java.util.Optional;
 ///
 /// @param lacking         the hosts that have not received it
 /// @param acceptsOutdated whether the operator lets the VM start on an outdated disk
-public record WrittenEdit(Definition definition, DefinitionVersion version, List<NodeName> lacking, boolean acceptsOutdated) {
+public record WrittenEdit(
+        Definition definition,
+        DefinitionVersion version,
+        List<NodeName> lacking,
+        boolean acceptsOutdated) {
     public DefinitionNotes appliedTo(DefinitionNotes notes) {
         boolean isRecorded = notes.version().equals(Optional.of(version));
-        return notes.withVersion(version, lacking.stream().filter(it -> !isRecorded || notes.outdatedHosts().contains(it)).toList())
+        return notes.withVersion(
+                        version,
+                        lacking.stream()
+                                .filter(it -> !isRecorded || notes.outdatedHosts().contains(it))
+                                .toList())
                 .withOutdatedDisks(stillOutdated(notes, definition, acceptsOutdated));
     }
 
     /// Returns the disks that this definition leaves outdated.
-    public static List<OutdatedDisk> stillOutdated(DefinitionNotes notes, Definition definition, boolean isAccepted) {
-        return notes.outdatedDisks().stream().filter(it -> !isAccepted && DomainComparison.isOutdated(definition, it)).toList();
+    public static List<OutdatedDisk> stillOutdated(
+            DefinitionNotes notes, Definition definition, boolean isAccepted) {
+        return notes.outdatedDisks().stream()
+                .filter(it -> !isAccepted && DomainComparison.isOutdated(definition, it))
+                .toList();
     }
 }

@@ -52,11 +52,6 @@ public record RunningMigration(
         }
     }
 
-    /// Whether the parameter `hypervisor` names the libvirt on which the root helper acts.
-    public static boolean isSystemLibvirt(String uri) {
-        return GuestKind.ofLibvirt(uri).has(GuestCapability.ABORT);
-    }
-
     static Optional<RunningMigration> of(Primitive vm, Situation situation) {
         var activity = situation.of(vm);
         if (!(activity.migration()

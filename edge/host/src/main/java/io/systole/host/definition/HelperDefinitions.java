@@ -1,7 +1,5 @@
 package io.systole.host.definition;
 
-import static java.util.stream.Collectors.joining;
-
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.control.CibStore;
 import io.systole.control.facts.CopyReport;
@@ -9,6 +7,7 @@ import io.systole.control.migration.PrecheckFormat;
 import io.systole.control.replication.DefinitionHelper;
 import io.systole.host.protocol.ConfigurationToken;
 import io.systole.host.protocol.GuestReportFormat;
+import io.systole.host.protocol.HelperRequest;
 import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
 import java.io.IOException;
@@ -33,7 +32,7 @@ public final class HelperDefinitions implements DefinitionHelper {
 
     @Override
     public Inspection inspect(List<String> vms) throws IOException {
-        List<String> lines = ask("guests", String.join(" ", vms));
+        List<String> lines = helper.run(new HelperRequest.Guests(token(), vms));
         return new Inspection(
                 GuestReportFormat.parse(lines),
                 lines.stream().flatMap(it -> PrecheckFormat.parse(it).stream()).toList());
@@ -41,13 +40,13 @@ public final class HelperDefinitions implements DefinitionHelper {
 
     @Override
     public Copies compare(Map<String, DefinitionVersion> versions) throws IOException {
-        return copies(ask("copies", words(versions)));
+        return copies(helper.run(new HelperRequest.Copies(token(), versions)));
     }
 
     @Override
     public Copies fetch(Map<String, DefinitionVersion> versions, List<NodeName> sources)
             throws IOException {
-        return copies(ask("fetch", word(sources), words(versions)));
+        return copies(helper.run(new HelperRequest.Fetch(token(), names(sources), versions)));
     }
 
     @Override
@@ -55,7 +54,7 @@ public final class HelperDefinitions implements DefinitionHelper {
             String vm, DefinitionVersion current, List<String> devices, List<NodeName> peers)
             throws IOException {
         List<String> lines =
-                ask("follow", word(peers), words(Map.of(vm, current)), String.join(" ", devices));
+                helper.run(new HelperRequest.Follow(token(), names(peers), vm, current, devices));
         return new NewVersion(
                 DefinitionVersion.parse(lines.getFirst()).orElseThrow(),
                 lines.stream().skip(1).map(NodeName::new).toList());
@@ -70,19 +69,11 @@ public final class HelperDefinitions implements DefinitionHelper {
                         .toList());
     }
 
-    private List<String> ask(String verb, String... words) throws IOException {
-        String request = verb + " " + token.of(cluster.document()) + " " + String.join(" ", words);
-        List<String> lines = helper.run(RootHelper.SOCKET, request).lines().toList();
-        return lines.subList(0, lines.size() - 1);
+    private String token() {
+        return token.of(cluster.document());
     }
 
-    private static String words(Map<String, DefinitionVersion> versions) {
-        return versions.entrySet().stream()
-                .map(it -> it.getKey() + ":" + it.getValue().format().replace(' ', ':'))
-                .collect(joining(" "));
-    }
-
-    private static String word(List<NodeName> hosts) {
-        return hosts.stream().map(NodeName::value).collect(joining(",", "", ","));
+    private static List<String> names(List<NodeName> hosts) {
+        return hosts.stream().map(NodeName::value).toList();
     }
 }

@@ -14,17 +14,18 @@ import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
-import io.systole.host.xen.Xl;
+import io.systole.host.protocol.ConfigurationToken;
+import io.systole.host.protocol.ListedDomain;
+import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.tools.PacemakerTools;
-import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,8 @@ public final class FactReporter {
     public static final Duration PAUSE = Duration.ofMillis(500);
 
     private final NodeName host;
-    private final LocalDomains hypervisors;
+    private final RootHelper helper;
+    private final ConfigurationToken token = new ConfigurationToken();
     private final FactAttribute attribute;
     private final Supplier<Snapshot> cluster;
     private final TaskStatus status;
@@ -62,15 +64,14 @@ public final class FactReporter {
 
     public FactReporter(
             NodeName host,
-            Programs programs,
-            Xl xl,
-            Path root,
+            PacemakerTools tools,
+            RootHelper helper,
             Supplier<Snapshot> cluster,
             TaskStatus status,
             Consumer<String> log) {
         this.host = host;
-        this.hypervisors = new LocalDomains(programs, xl, root);
-        this.attribute = new FactAttribute(new PacemakerTools(programs));
+        this.helper = helper;
+        this.attribute = new FactAttribute(tools);
         this.cluster = cluster;
         this.status = status;
         this.log = log;
@@ -116,10 +117,22 @@ public final class FactReporter {
         Optional<Map<Guest, GuestName>> names = namesIfDue(before);
         if (names.isEmpty()) return;
         try {
-            listed(before, names.get(), hypervisors.list(names.get().keySet()));
+            listed(before, names.get(), names.get().isEmpty() ? Map.of() : listDomains(before));
         } catch (IOException failure) {
             failed(before, String.valueOf(failure.getMessage()));
         }
+    }
+
+    /// Returns the states by domain name.
+    private Map<String, StrayFinder.State> listDomains(Snapshot now) throws IOException {
+        var states = new HashMap<String, StrayFinder.State>();
+        for (ListedDomain it : ListedDomain.all(helper, token.of(now.document())))
+            switch (it.state()) {
+                case RUNNING -> states.put(it.name(), StrayFinder.State.RUNNING);
+                case PAUSED, SUSPENDED -> states.put(it.name(), StrayFinder.State.PAUSED);
+                case ENDED -> {}
+            }
+        return states;
     }
 
     private synchronized Optional<Map<Guest, GuestName>> namesIfDue(Snapshot now) {
@@ -163,7 +176,7 @@ public final class FactReporter {
             status.failed(
                     "This host's domains can't be listed (%s), so a guest that runs here unknown to the cluster is not noticed."
                             .formatted(cause),
-                    "Check `virsh --readonly list` as the user hacluster, or `xl list` and systole-xen.socket.");
+                    RootHelper.ADVICE);
         }
         listFailure = Optional.of(cause);
         finishPoll(before, now);

@@ -11,8 +11,10 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +25,7 @@ final class ConfiguredVms {
     final NodeName host;
     final List<NodeName> hosts;
     final StorageResources storage;
-    private final Map<String, Guest> vms = new HashMap<>();
+    private final Map<String, Guest> vms = new LinkedHashMap<>();
     private final Element document;
     private final DependencyGraph dependencies;
 
@@ -42,9 +44,14 @@ final class ConfiguredVms {
         return Optional.ofNullable(vms.get(resource)).filter(it -> file(it).startsWith("/"));
     }
 
+    /// Leaves out what [#find(String)] would not find.
+    List<Guest> find(Collection<String> resources) {
+        return resources.stream().flatMap(it -> find(it).stream()).toList();
+    }
+
     /// Returns the VMs whose definitions have absolute paths.
     List<Guest> all() {
-        return vms.keySet().stream().flatMap(it -> find(it).stream()).toList();
+        return find(vms.keySet());
     }
 
     Guest vm(String resource) throws IOException {
@@ -56,7 +63,13 @@ final class ConfiguredVms {
         return vm.definition().orElse("");
     }
 
-    NodeName node(String name) throws IOException {
+    List<NodeName> nodes(List<String> names) throws IOException {
+        var nodes = new ArrayList<NodeName>();
+        for (String name : names) nodes.add(node(name));
+        return nodes;
+    }
+
+    private NodeName node(String name) throws IOException {
         return hosts.stream()
                 .filter(it -> it.isSame(name) && name.matches("\\w[\\w.-]*"))
                 .findFirst()

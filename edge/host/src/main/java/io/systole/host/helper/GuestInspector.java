@@ -1,167 +1,132 @@
 package io.systole.host.helper;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.systole.control.definition.Definition;
+import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DeviceChange;
-import io.systole.control.definition.DomainComparison;
 import io.systole.control.facts.GuestReport;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.PrecheckFormat;
 import io.systole.control.migration.PrecheckResult.Found;
 import io.systole.control.report.VmFinding.Kind;
-import io.systole.host.helper.LibvirtGuests.RunningDomain;
+import io.systole.host.driver.ComparisonCache;
+import io.systole.host.driver.GuestDriver;
+import io.systole.host.driver.GuestDriver.InspectedGuest;
+import io.systole.host.driver.GuestDrivers;
+import io.systole.host.driver.LocalDefinitions;
+import io.systole.host.driver.LocalVm;
 import io.systole.host.protocol.GuestReportFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
-/// Compares the running libvirt guests with their definitions, and saves their TPM state and UEFI variables. Runs in the root
-/// helper. Not thread-safe.
+/// The part of the root helper that compares the running guests with their definitions, and saves their TPM state and UEFI
+/// variables. Not thread-safe.
 final class GuestInspector {
-    private record Comparison(
-            Definition defined,
-            Definition other,
-            List<String> images,
-            List<DeviceChange> changes) {}
-
+    private final GuestDrivers drivers;
     private final LocalDefinitions definitions;
-    private final LibvirtGuests guests;
-    private final DiskJobs jobs = new DiskJobs();
-    private final Path root;
-    private final Map<String, Comparison> comparisons = new HashMap<>();
     private final StateSaver saver;
+    private final ComparisonCache comparisons = new ComparisonCache();
     private Set<String> unreadable = Set.of();
 
-    GuestInspector(
-            LocalDefinitions definitions, LibvirtGuests guests, StateSaver saver, Path root) {
+    GuestInspector(GuestDrivers drivers, LocalDefinitions definitions, StateSaver saver) {
+        this.drivers = drivers;
         this.definitions = definitions;
-        this.guests = guests;
         this.saver = saver;
-        this.root = root;
     }
 
     /// @return the lines of [GuestReportFormat] and [PrecheckFormat]
-    List<String> inspect(List<Guest> vms) throws IOException {
-        var byUri = new LinkedHashMap<String, Map<String, Guest>>();
-        var copies = new HashMap<Guest, LocalDefinitions.Entry>();
-        for (Guest vm : vms) {
-            if (vm.isXen()) continue;
-            // The prechecks report a definition that is missing or unreadable.
-            Optional<LocalDefinitions.Entry> copy = readable(vm);
-            Optional<Definition> definition = copy.flatMap(it -> it.check().definition());
-            if (definition.isEmpty()) continue;
-            copies.put(vm, copy.orElseThrow());
-            byUri.computeIfAbsent(
-                            vm.parameters().getOrDefault("hypervisor", "").isEmpty()
-                                    ? definition.get().hypervisor()
-                                    : vm.libvirtUri(),
-                            _ -> new LinkedHashMap<>())
-                    .put(definition.get().name(), vm);
-        }
+    List<String> inspect(List<Guest> guests) throws IOException {
+        // The prechecks report a definition that is missing or invalid.
+        List<LocalVm> vms =
+                guests.stream()
+                        .map(drivers::find)
+                        .filter(it -> it.definition().isPresent())
+                        .toList();
         var lines = new ArrayList<String>();
         Set<String> unreadableBefore = unreadable;
         unreadable = new HashSet<>();
-        for (var hypervisor : byUri.entrySet()) {
-            Map<String, Guest> byDomain = hypervisor.getValue();
-            LibvirtGuests.Answer answer = guests.running(hypervisor.getKey(), byDomain.keySet());
-            for (RunningDomain domain : answer.running().values()) {
-                Guest vm = Objects.requireNonNull(byDomain.get(domain.xml().name()));
-                if (!domain.isInTransit())
-                    lines.addAll(inspect(vm, Objects.requireNonNull(copies.get(vm)), domain));
+        for (var group : GuestDrivers.byDriver(vms).entrySet()) {
+            var defined = new LinkedHashMap<String, Definition>();
+            group.getValue().forEach(it -> defined.put(it.domain(), it.definition().orElseThrow()));
+            GuestDriver.Inspection inspection = group.getKey().inspect(defined);
+            for (LocalVm vm : group.getValue()) {
+                InspectedGuest guest = inspection.guests().get(vm.domain());
+                if (guest != null) lines.addAll(report(vm, guest));
+                String error = inspection.unreadable().get(vm.domain());
+                if (error == null) continue;
+                unreadable.add(vm.resource());
+                // The first time, the domain may just be starting or ending.
+                if (unreadableBefore.contains(vm.resource()))
+                    lines.add(
+                            PrecheckFormat.format(
+                                    new Found(vm.resource(), Kind.GUEST_UNREADABLE, error)));
             }
-            answer.unreadable()
-                    .forEach((domain, error) -> {
-                        String id = Objects.requireNonNull(byDomain.get(domain)).resource();
-                        unreadable.add(id);
-                        // The first time, the domain may just be starting or ending.
-                        if (unreadableBefore.contains(id))
-                            lines.add(
-                                    PrecheckFormat.format(
-                                            new Found(id, Kind.GUEST_UNREADABLE, error)));
-                    });
         }
-        saver.retain(vms.stream().map(Guest::resource).collect(Collectors.toSet()));
+        saver.retain(guests.stream().map(Guest::resource).collect(toSet()));
         return lines;
     }
 
-    private Optional<LocalDefinitions.Entry> readable(Guest vm) {
-        try {
-            return definitions.recent(vm);
-        } catch (IOException failure) {
-            return Optional.empty();
-        }
-    }
-
-    private List<String> inspect(Guest vm, LocalDefinitions.Entry copy, RunningDomain domain)
-            throws IOException {
+    private List<String> report(LocalVm vm, InspectedGuest guest) throws IOException {
         String id = vm.resource();
-        Definition definition = copy.check().definition().orElseThrow();
-        Comparison comparison = compare(id, definition, domain.xml());
-        List<DeviceChange> changes = comparison.changes();
+        DefinitionCopy copy = vm.copy().orElseThrow().copy();
         var found = new ArrayList<Found>();
-        domain.pause()
+        guest.pause()
                 .ifPresent(it ->
                         found.add(
                                 new Found(
                                         id,
                                         Kind.PAUSED,
-                                        id.equals(definition.name())
+                                        id.equals(vm.domain())
                                                 ? it
-                                                : it + "; its domain is " + definition.name())));
+                                                : it + "; its domain is " + vm.domain())));
         try {
-            jobs.of(root, definition.name())
+            vm.driver()
+                    .diskJob(vm.domain())
                     .ifPresent(it -> found.add(new Found(id, Kind.DISK_JOB, it.format())));
         } catch (IOException failure) {
             found.add(new Found(id, Kind.GUEST_UNREADABLE, String.valueOf(failure.getMessage())));
         }
-        String own =
-                root.resolve("etc/libvirt/qemu").resolve(definition.name() + ".xml").toString();
-        Optional<Definition> persistent =
-                definitions
-                        .read(own, Definition.Kind.LIBVIRT)
-                        // If libvirt's own definition is older than the copy, it is a remnant that
-                        // the agent could not remove.
-                        .filter(it -> it.copy().modified().isAfter(copy.copy().modified()))
-                        .flatMap(it -> it.check().definition());
         // Skip devices in which the running guest differs from the file too: such a difference is
         // reported as a change of the guest, or comes from an edit.
-        if (persistent.isPresent())
-            for (DeviceChange it :
-                    compare(id + " in libvirt", definition, persistent.get()).changes())
-                if (changes.stream().noneMatch(live -> live.key().equals(it.key())))
-                    found.add(new Found(id, Kind.LIBVIRT_CHANGED, it.describe()));
-        saver.update(id, definition, domain.xml()).ifPresent(found::add);
+        for (DeviceChange it : changesInLibvirt(vm, copy))
+            if (guest.changes().stream().noneMatch(live -> live.key().equals(it.key())))
+                found.add(new Found(id, Kind.LIBVIRT_CHANGED, it.describe()));
+        guest.xml()
+                .flatMap(it -> saver.update(id, vm.definition().orElseThrow(), it))
+                .ifPresent(found::add);
+
         var lines =
                 new ArrayList<>(
                         GuestReportFormat.format(
                                 new GuestReport(
                                         id,
-                                        copy.copy().digest(),
-                                        copy.copy().version().isEmpty(),
-                                        comparison.images(),
-                                        changes)));
+                                        copy.digest(),
+                                        copy.version().isEmpty(),
+                                        guest.images(),
+                                        guest.changes())));
         found.forEach(it -> lines.add(PrecheckFormat.format(it)));
         return lines;
     }
 
-    private Comparison compare(String key, Definition defined, Definition other) {
-        return comparisons.compute(
-                key,
-                (_, known) ->
-                        known != null && known.defined.equals(defined) && known.other.equals(other)
-                                ? known
-                                : new Comparison(
-                                        defined,
-                                        other,
-                                        DomainComparison.images(defined),
-                                        DomainComparison.between(defined, other)));
+    /// Returns how libvirt's own definition differs from the cluster's. One that is older than the cluster's copy does not count:
+    /// it is a remnant that the agent could not remove.
+    private List<DeviceChange> changesInLibvirt(LocalVm vm, DefinitionCopy copy)
+            throws IOException {
+        Optional<Path> own = vm.driver().files(vm.domain()).ownDefinition();
+        if (own.isEmpty()) return List.of();
+        Definition defined = vm.definition().orElseThrow();
+        return definitions
+                .read(own.get().toString(), defined.kind())
+                .filter(it -> it.copy().modified().isAfter(copy.modified()))
+                .flatMap(it -> it.check().definition())
+                .map(it -> comparisons.between(defined, it).changes())
+                .orElse(List.of());
     }
 }

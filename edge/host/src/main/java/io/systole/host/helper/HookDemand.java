@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.StateCopy;
 import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.host.driver.LocalDefinitions;
 import io.systole.host.files.FileErrors;
 import io.systole.host.state.LibvirtHook;
+import io.systole.model.GuestCapability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -23,7 +25,7 @@ record HookDemand(LibvirtHook hook, LocalDefinitions definitions, Path root) {
     void update(ConfiguredVms cluster) throws IOException {
         boolean isCertain = true;
         for (Guest vm : cluster.all()) {
-            if (vm.isXen()) continue;
+            if (!vm.kind().has(GuestCapability.KEPT_STATE)) continue;
             Optional<Definition> definition = readable(vm);
             isCertain &= definition.isPresent();
             if (definition.flatMap(Definition::stateCopy).isPresent()) {

@@ -1,7 +1,5 @@
 package io.systole.host.helper;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.StateCopy;
 import io.systole.control.facts.DefinitionPrecheck;
@@ -14,20 +12,21 @@ import io.systole.control.report.VmFinding;
 import io.systole.control.report.VmFinding.Kind;
 import io.systole.control.vm.DefinitionRisks;
 import io.systole.control.vm.StorageResources;
+import io.systole.host.driver.GuestDriver;
+import io.systole.host.driver.GuestDrivers;
+import io.systole.host.driver.LibvirtGuests;
+import io.systole.host.driver.LocalDefinitions;
+import io.systole.host.driver.LocalVm;
 import io.systole.host.files.FileErrors;
 import io.systole.host.state.LibvirtHook;
 import io.systole.host.state.StateKeeper;
-import io.systole.pacemaker.tools.Programs;
-import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,28 +36,29 @@ import java.util.Set;
 /// the cluster's VMs need. An instance serves one request.
 final class HostPrechecker {
     private final ConfiguredVms cluster;
+    private final GuestDrivers drivers;
     private final LocalDefinitions definitions;
     private final LibvirtGuests guests;
-    private final Path root;
     private final LocalFiles files;
     private final StateKeeper keeper;
     private final LibvirtHook hook;
     private final StorageResources.OnHost storage;
 
-    /// The files in `/etc/xen/auto`, by domain name.
-    private final Map<String, Path> xenAutostarts = new HashMap<>();
+    /// The files that start guests at boot, by driver and domain name.
+    private final Map<GuestDriver, Map<String, Path>> autostarts = new HashMap<>();
 
     HostPrechecker(
             ConfiguredVms cluster,
+            GuestDrivers drivers,
             LocalDefinitions definitions,
             LibvirtGuests guests,
             LocalFiles files,
             StateKeeper keeper,
             LibvirtHook hook) {
         this.cluster = cluster;
+        this.drivers = drivers;
         this.definitions = definitions;
         this.guests = guests;
-        this.root = files.root();
         this.files = files;
         this.keeper = keeper;
         this.hook = hook;
@@ -66,16 +66,15 @@ final class HostPrechecker {
     }
 
     /// @param running the VMs that run on this host
-    List<PrecheckResult> check(List<Guest> vms, Set<String> running, Programs programs)
-            throws IOException {
+    List<PrecheckResult> check(List<Guest> vms, Set<String> running) throws IOException {
         var results = new ArrayList<PrecheckResult>();
-        if (vms.stream().anyMatch(Guest::isXen)) {
-            findXenAutostarts(programs);
-            if (isActive("xendomains") && !isLimitedToAutostarts())
-                results.add(new Found(VmFinding.ALL, Kind.GUEST_SERVICE, "xendomains"));
+        var services = new LinkedHashSet<String>();
+        for (GuestDriver driver :
+                GuestDrivers.byDriver(vms.stream().map(drivers::find).toList()).keySet()) {
+            autostarts.put(driver, driver.autostarts());
+            driver.shutdownService().ifPresent(services::add);
         }
-        if (!vms.stream().allMatch(Guest::isXen) && isActive("libvirt-guests"))
-            results.add(new Found(VmFinding.ALL, Kind.GUEST_SERVICE, "libvirt-guests"));
+        services.forEach(it -> results.add(new Found(VmFinding.ALL, Kind.GUEST_SERVICE, it)));
         for (Guest vm : vms)
             try {
                 stateDefect(vm).ifPresent(results::add);
@@ -115,29 +114,24 @@ final class HostPrechecker {
         Optional<LocalDefinitions.Entry> copy = definitions.of(vm);
         if (copy.isEmpty()) return List.of(DefinitionPrecheck.missing(vm));
         String id = vm.resource();
-        String domain = LocalDefinitions.domain(vm, copy.get());
+        LocalVm local = drivers.find(vm, copy);
+        String domain = local.domain();
         var results = new ArrayList<>(copy.get().check().run(vm, files));
-        String own = root.resolve("etc/libvirt/qemu").resolve(domain + ".xml").toString();
-        if (!isRunning
-                && !vm.isXen()
-                && !vm.definition().equals(Optional.of(own))
-                && definitions.read(own, Definition.Kind.LIBVIRT).isPresent())
+        GuestDriver.DomainFiles kept = local.driver().files(domain);
+        Optional<Path> own =
+                kept.ownDefinition()
+                        .filter(it -> !vm.definition().equals(Optional.of(it.toString())));
+        if (!isRunning && own.isPresent() && FileErrors.exists(own.get()))
             results.add(new Found(id, Kind.OWN_DEFINITION, ""));
-        Path autostart =
-                vm.isXen()
-                        ? xenAutostarts.get(domain)
-                        : root.resolve("etc/libvirt/qemu/autostart/" + domain + ".xml");
-        if (autostart != null && FileErrors.exists(autostart))
-            results.add(new PrecheckResult.Autostarts(id, autostart.toString()));
-        Path libvirt = root.resolve("var/lib/libvirt/qemu");
-        if (files.exists(libvirt.resolve("save/" + domain + ".save").toString()))
+        Path autostart = autostarts.getOrDefault(local.driver(), Map.of()).get(domain);
+        if (autostart != null) results.add(new PrecheckResult.Autostarts(id, autostart.toString()));
+        if (files.exists(kept.savedImage().toString()))
             results.add(new Found(id, Kind.SAVED_IMAGE, domain));
-        Path snapshots = libvirt.resolve("snapshot/" + domain);
-        if (isRunning && files.access(snapshots, () -> !list(snapshots).isEmpty()))
+        Optional<Path> snapshots = kept.snapshots().filter(_ -> isRunning);
+        if (snapshots.isPresent()
+                && files.access(snapshots.get(), () -> !FileErrors.list(snapshots.get()).isEmpty()))
             results.add(new Found(id, Kind.SNAPSHOTS, domain));
-        copy.get()
-                .check()
-                .definition()
+        local.definition()
                 .ifPresent(definition -> {
                     var risks = new DefinitionRisks(id, definition, storage);
                     if (isRunning) results.addAll(risks.ofRunning(it -> cluster.needs(id, it)));
@@ -149,49 +143,5 @@ final class HostPrechecker {
                                             .orElse(definition)));
                 });
         return results;
-    }
-
-    private static List<Path> list(Path directory) throws IOException {
-        if (!FileErrors.exists(directory)) return List.of();
-        try (var entries = Files.list(directory)) {
-            return entries.sorted().toList();
-        }
-    }
-
-    private void findXenAutostarts(Programs programs) throws IOException {
-        List<Path> links = list(root.resolve("etc/xen/auto"));
-        if (links.isEmpty() || isXendomainsDisabled(programs)) return;
-        for (Path link : links)
-            definitions
-                    .read(link.toString(), Definition.Kind.XEN)
-                    .ifPresent(it -> xenAutostarts.put(it.check().domain(), link));
-    }
-
-    private static boolean isXendomainsDisabled(Programs programs) {
-        try {
-            return programs.run(
-                            Duration.ofSeconds(5), List.of("systemctl", "is-enabled", "xendomains"))
-                    .output()
-                    .matches("disabled|masked.*");
-        } catch (ToolException withoutSystemd) {
-            return false;
-        }
-    }
-
-    /// Looks for the link that systemd keeps for each active unit.
-    private boolean isActive(String service) throws IOException {
-        return FileErrors.exists(
-                root.resolve("run/systemd/units/invocation:" + service + ".service"),
-                LinkOption.NOFOLLOW_LINKS);
-    }
-
-    private boolean isLimitedToAutostarts() throws IOException {
-        for (String name : List.of("etc/default/xendomains", "etc/sysconfig/xendomains"))
-            if (FileErrors.exists(root.resolve(name))
-                    && new String(Files.readAllBytes(root.resolve(name)), UTF_8)
-                            .lines()
-                            .anyMatch(it -> it.matches("XENDOMAINS_AUTO_ONLY=[\"']?true.*")))
-                return true;
-        return false;
     }
 }

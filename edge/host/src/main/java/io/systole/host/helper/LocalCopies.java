@@ -4,6 +4,7 @@ import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.replication.CopyExchange;
 import io.systole.control.vm.StorageResources;
+import io.systole.host.driver.LocalDefinitions;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /// The files and threads of a real host, for the [CopyExchange] of its root helper.
-record LocalCopies(LocalDefinitions definitions, StorageResources.OnHost storage) implements CopyExchange.ThisHost {
+record LocalCopies(LocalDefinitions definitions, StorageResources.OnHost storage)
+        implements CopyExchange.ThisHost {
     @Override
     public Optional<DefinitionCopy> copy(Guest vm) throws IOException {
         return definitions.of(vm).map(LocalDefinitions.Entry::copy);
@@ -27,10 +29,18 @@ record LocalCopies(LocalDefinitions definitions, StorageResources.OnHost storage
     }
 
     @Override
-    public List<NodeName> inParallel(List<NodeName> hosts, Duration timeout, Predicate<NodeName> action) {
+    public List<NodeName> inParallel(
+            List<NodeName> hosts, Duration timeout, Predicate<NodeName> action) {
         var results = new LinkedHashMap<NodeName, CompletableFuture<Boolean>>();
         for (NodeName host : hosts)
-            results.put(host, CompletableFuture.supplyAsync(() -> action.test(host), Thread::startVirtualThread).completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS));
-        return results.entrySet().stream().filter(it -> it.getValue().join()).map(it -> it.getKey()).toList();
+            results.put(
+                    host,
+                    CompletableFuture.supplyAsync(
+                                    () -> action.test(host), Thread::startVirtualThread)
+                            .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS));
+        return results.entrySet().stream()
+                .filter(it -> it.getValue().join())
+                .map(it -> it.getKey())
+                .toList();
     }
 }

@@ -2,9 +2,10 @@ package io.systole.host.helper;
 
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.StateCopy;
+import io.systole.host.driver.LibvirtGuests;
+import io.systole.host.driver.LibvirtGuests.RunningDomain;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.MountGuard;
-import io.systole.host.helper.LibvirtGuests.RunningDomain;
 import io.systole.host.state.HookTrial;
 import io.systole.host.state.LibvirtHook;
 import io.systole.host.state.StateKeeper;

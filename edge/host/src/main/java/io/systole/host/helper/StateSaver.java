@@ -4,6 +4,7 @@ import io.systole.control.definition.Definition;
 import io.systole.control.definition.StateCopy;
 import io.systole.control.migration.PrecheckResult.Found;
 import io.systole.control.report.VmFinding.Kind;
+import io.systole.host.driver.LibvirtGuests;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.FileStamp;
 import io.systole.host.state.StateKeeper;

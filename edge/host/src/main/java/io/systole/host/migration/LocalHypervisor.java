@@ -1,10 +1,11 @@
 package io.systole.host.migration;
 
 import io.systole.control.migration.Hypervisor;
+import io.systole.host.protocol.HelperRequest;
+import io.systole.host.protocol.JobFormat;
 import io.systole.host.protocol.RootHelper;
-import io.systole.pacemaker.tools.Programs;
+import io.systole.model.GuestCapability;
 import java.io.IOException;
-import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -13,41 +14,37 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// The [Hypervisor] that monitors and steers migrations under libvirt and Xen on this host. Xen reports neither progress nor
-/// pauses, and needs no steering: `xl` stops copying memory after five rounds.
+/// The [Hypervisor] of this host, which watches and steers its migrations through the root helper.
 public final class LocalHypervisor implements Hypervisor {
-    /// The root helper. Besides steering migrations, it runs the prechecks and keeps definitions current.
-    public static final RootHelper HELPER = RootHelper.at("/run/systole-helper.sock");
-
     /// The timeout of a query: one guest in its final pause must not hold up the others.
     private static final Duration QUERY_TIMEOUT = Duration.ofMillis(700);
 
-    private final Libvirt libvirt;
     private final RootHelper helper;
     private final Path log;
 
     /// The queries that have exceeded [#QUERY_TIMEOUT], by resource.
     private final Map<String, CompletableFuture<Job>> slowQueries = new HashMap<>();
 
-    LocalHypervisor(Programs programs, RootHelper helper, Path log) {
-        this.libvirt = new Libvirt(programs);
+    public LocalHypervisor(RootHelper helper) {
+        this(helper, AgentErrors.USUAL_LOG);
+    }
+
+    /// @param log Pacemaker's log file
+    LocalHypervisor(RootHelper helper, Path log) {
         this.helper = helper;
         this.log = log;
     }
 
-    public static Hypervisor ofThisHost() {
-        return new LocalHypervisor(Programs.ofThisHost(), HELPER, AgentErrors.USUAL_LOG);
-    }
-
     @Override
     public Job job(Guest guest) {
+        if (!guest.kind().has(GuestCapability.PROGRESS)) return new Idle();
         var query =
                 slowQueries.computeIfAbsent(
                         guest.resource(),
                         _ ->
                                 CompletableFuture.supplyAsync(
-                                        () -> libvirt.job(guest), Thread::startVirtualThread));
-        Job late = new Unknown(Libvirt.NO_ANSWER);
+                                        () -> query(guest), Thread::startVirtualThread));
+        Job late = new Unknown("the hypervisor does not answer");
         query.copy()
                 .completeOnTimeout(late, QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
@@ -56,30 +53,44 @@ public final class LocalHypervisor implements Hypervisor {
         return query.join();
     }
 
+    private Job query(Guest guest) {
+        try {
+            return JobFormat.parse(
+                    helper.run(new HelperRequest.Progress(guest.resource())).getFirst());
+        } catch (IOException failure) {
+            return new Unknown(String.valueOf(failure.getMessage()));
+        }
+    }
+
     @Override
     public Reply allowPause(Guest guest, Duration pause) {
-        return send("pause %s %d".formatted(guest.resource(), pause.toMillis()));
+        return send(new HelperRequest.AllowPause(guest.resource(), pause));
     }
 
     @Override
     public Reply abort(Guest guest) {
-        return send("abort " + guest.resource());
+        return send(new HelperRequest.Abort(guest.resource()));
     }
 
-    private Reply send(String request) {
+    private Reply send(HelperRequest request) {
         try {
-            helper.run(RootHelper.SOCKET, request);
+            helper.run(request);
             return new Accepted();
-        } catch (SocketException unreachable) {
-            return new Refused(RootHelper.SOCKET + " does not answer");
         } catch (IOException refused) {
             return new Refused(String.valueOf(refused.getMessage()));
         }
     }
 
+    /// If the pause can't be had, `systole history` shows none.
     @Override
     public Optional<Duration> lastPause(Guest guest) {
-        return libvirt.lastPause(guest);
+        try {
+            return helper.run(new HelperRequest.LastPause(guest.resource())).stream()
+                    .findFirst()
+                    .map(it -> Duration.ofMillis(Long.parseLong(it)));
+        } catch (IOException unknown) {
+            return Optional.empty();
+        }
     }
 
     @Override

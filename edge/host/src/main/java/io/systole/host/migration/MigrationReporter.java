@@ -6,6 +6,7 @@ import io.systole.control.migration.MigrationSupervisor;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
+import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
@@ -47,9 +48,9 @@ public final class MigrationReporter {
                 .ifPresentOrElse(
                         cause ->
                                 status.failed(
-                                        "libvirt can't be asked about running migrations: %s. They continue, but the allowed pause of a busy guest is not raised."
+                                        "The progress of running migrations is unknown: %s. They continue, but the allowed pause of a busy guest is not raised."
                                                 .formatted(cause),
-                                        "Check that `virsh --readonly list` works for the user hacluster."),
+                                        RootHelper.ADVICE),
                         status::succeeded);
         boolean isRecent = Duration.between(publishedAt, now.now()).abs().compareTo(INTERVAL) < 0;
         if (progress.keySet().equals(published) && (progress.isEmpty() || isRecent)) return;

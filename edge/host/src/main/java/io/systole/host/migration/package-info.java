@@ -1,5 +1,4 @@
-/// The tasks of `systoled` that precheck and supervise this host's live migrations and measure its load, and the readers of their
-/// reports.
+/// Supervises the migrations that leave this host, and publishes their progress.
 @NullMarked
 package io.systole.host.migration;
 

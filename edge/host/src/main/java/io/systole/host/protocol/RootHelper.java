@@ -3,37 +3,45 @@ package io.systole.host.protocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.SocketException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 
-/// The client interface of a helper program that runs as root behind a UNIX socket, and performs privileged operations for
-/// `systoled`. The helper answers one request on each connection, within a minute.
+/// The client's side of the root helper, which does for `systoled` what needs root. The helper listens on a UNIX socket, and
+/// answers one request on each connection.
 @FunctionalInterface
 public interface RootHelper {
-    /// The systemd unit of the helper for definitions and migrations.
+    /// The helper's systemd unit.
     String SOCKET = "systole-helper.socket";
 
-    /// Sends a request of one line, and returns the raw answer.
+    /// The next step if the helper can't reach a hypervisor.
+    String ADVICE =
+            "As root, check `virsh list` or `xl list`, and `systemctl status " + SOCKET + "`.";
+
+    /// Sends a line, and returns the raw answer. Its last line is `ok`, or the error.
     String ask(String request) throws IOException;
 
-    static RootHelper at(String socketFile) {
+    static RootHelper ofThisHost() {
         return request -> {
-            try (var socket = SocketChannel.open(UnixDomainSocketAddress.of(socketFile))) {
+            try (var socket =
+                    SocketChannel.open(UnixDomainSocketAddress.of("/run/systole-helper.sock"))) {
                 Channels.newOutputStream(socket).write((request + "\n").getBytes(UTF_8));
                 return new String(Channels.newInputStream(socket).readAllBytes(), UTF_8);
+            } catch (SocketException unreachable) {
+                throw new IOException(SOCKET + " does not answer", unreachable);
             }
         };
     }
 
-    /// Sends a request, and returns the answer if its last line is "ok".
+    /// Sends a request, and returns the lines of its answer.
     ///
-    /// @param program the name to use in the error message if the answer is empty
-    /// @throws IOException if the last line is not "ok"; the message is that line
-    default String run(String program, String request) throws IOException {
-        String answer = ask(request).strip();
-        String last = answer.substring(answer.lastIndexOf('\n') + 1);
-        if (last.equals("ok")) return answer;
-        throw new IOException(last.matches("-*") ? program + " does not answer" : last);
+    /// @throws IOException if the helper can't be reached, or reports an error
+    default List<String> run(HelperRequest request) throws IOException {
+        List<String> lines = ask(request.format()).strip().lines().toList();
+        if (lines.isEmpty()) throw new IOException(SOCKET + " does not answer");
+        if (!lines.getLast().equals("ok")) throw new IOException(lines.getLast());
+        return lines.subList(0, lines.size() - 1);
     }
 }

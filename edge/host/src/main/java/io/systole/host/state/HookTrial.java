@@ -130,7 +130,7 @@ public final class HookTrial {
         } catch (ToolException failure) {
             if (failure.reason() == ToolException.Reason.NOT_INSTALLED)
                 return new Programs.Result(127, "", command[0] + " is not installed");
-            throw new IOException(command[0] + " does not answer", failure);
+            throw new IOException(failure.getMessage(), failure);
         }
     }
 }

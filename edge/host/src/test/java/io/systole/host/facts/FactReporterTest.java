@@ -11,21 +11,20 @@ import io.systole.control.migration.PrecheckResult;
 import io.systole.control.report.MigrationProblem.Kind;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
-import io.systole.host.xen.Xl;
+import io.systole.control.xen.XenDomain.State;
+import io.systole.host.protocol.ListedDomain;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
-import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// What kvm2 publishes about `web`, which the cluster has on kvm1. Its domain is `www`.
 class FactReporterTest implements TaskStatus {
@@ -58,26 +57,8 @@ class FactReporterTest implements TaskStatus {
     private final List<String> failures = new ArrayList<>();
     private String inCib = "";
     private Element document = parse(running.replace("FACTS", ""));
-    private Programs.Result virsh = new Programs.Result(0, "/", "");
-    private FactReporter reporter;
-    private int virshCalls;
-
-    @TempDir private Path root;
-
-    @BeforeEach
-    void startWithAGuest() throws IOException {
-        Files.createFile(
-                Files.createDirectories(root.resolve("run/libvirt/qemu")).resolve("www.xml"));
-        reporter = start();
-    }
-
-    @Test
-    void aLibvirtWithoutGuestsIsNotAskedBecauseThatWouldStartIt() throws IOException {
-        Files.delete(root.resolve("run/libvirt/qemu/www.xml"));
-        check(DEFINED);
-        pass(120);
-        assertEquals(0, virshCalls);
-    }
+    private String domains = "ok";
+    private FactReporter reporter = start();
 
     @Test
     void aHealthyHostWritesNothing() {
@@ -102,7 +83,7 @@ class FactReporterTest implements TaskStatus {
         check(other);
         check(other);
         assertEquals("web other-name shop", inCib);
-        virsh = new Programs.Result(0, "/\nwww", "");
+        domains = listed(State.RUNNING);
         pass(2);
         assertTrue(inCib.matches("web hidden \\d+ www\\|web other-name shop"), inCib);
     }
@@ -110,7 +91,7 @@ class FactReporterTest implements TaskStatus {
     @Test
     void aPausedCopyIsNoStray() {
         check(MISSING);
-        virsh = new Programs.Result(0, "www\n\n/\nwww", "");
+        domains = listed(State.PAUSED);
         pass(60);
         assertEquals(List.of(), writes);
     }
@@ -125,7 +106,7 @@ class FactReporterTest implements TaskStatus {
     @Test
     void aHypervisorThatFailsTwiceEndsTheReportAndIsNamed() {
         reportStray();
-        virsh = new Programs.Result(1, "", "error: failed to connect to the hypervisor");
+        domains = "virsh: error: failed to connect to the hypervisor";
         pass(1);
         assertTrue(inCib.startsWith("web running"), inCib);
         pass(1);
@@ -152,27 +133,27 @@ class FactReporterTest implements TaskStatus {
 
     private void reportStray() {
         check(DEFINED);
-        virsh = new Programs.Result(0, "/\nwww", "");
+        domains = listed(State.RUNNING);
         pass(4);
         assertTrue(inCib.matches("web running \\d+ www"), inCib);
+    }
+
+    private static String listed(State state) {
+        return new ListedDomain("www", state, Optional.empty(), OptionalInt.empty(), false).format()
+                + "\nok";
     }
 
     private FactReporter start() {
         return new FactReporter(
                 KVM2,
-                (_, command) -> run(command),
-                new Xl(_ -> ""),
-                root,
+                new PacemakerTools((_, command) -> run(command)),
+                _ -> domains,
                 this::snapshot,
                 this,
                 _ -> {});
     }
 
     private Programs.Result run(List<String> command) {
-        if (command.getFirst().equals("virsh")) {
-            virshCalls++;
-            return virsh;
-        }
         writes.add(command.getLast());
         if (command.contains("--update")) setInCib(command.getLast());
         if (command.contains("--delete")) setInCib("");

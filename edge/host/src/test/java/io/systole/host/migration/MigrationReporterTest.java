@@ -10,6 +10,7 @@ import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
+import io.systole.host.FakeHost;
 import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -61,7 +62,7 @@ class MigrationReporterTest {
             if (!hasLibvirt) throw new ToolException(Reason.NOT_INSTALLED, "no virsh");
             if (!virshError.isEmpty()) return new Programs.Result(1, "", virshError);
             boolean isRight =
-                    command.get(3).equals("qemu+unix:///system") && command.get(5).equals("www");
+                    command.get(3).equals("qemu+unix:///system") && command.get(6).equals("www");
             return new Programs.Result(0, "Job type: 2\n\n" + (isRight ? jobInfo : ""), "");
         }
         if (command.getFirst().equals("crm_node")) return new Programs.Result(0, "xen1\n", "");
@@ -75,15 +76,19 @@ class MigrationReporterTest {
     }
 
     private MigrationReporter report() {
+        var host = new FakeHost(directory, "xen1", () -> migrating().document(), this::run);
+        host.file("web.xml", "<name>www</name>\n");
+        RootHelper real = host.startHelper();
         RootHelper helper =
                 request -> {
+                    if (request.startsWith("progress")) return real.ask(request);
                     requests.add(request);
                     return "ok";
                 };
         return new MigrationReporter(
                 XEN1,
                 new PacemakerTools(this::run),
-                new LocalHypervisor(this::run, helper, directory.resolve("pacemaker.log")),
+                new LocalHypervisor(helper, directory.resolve("pacemaker.log")),
                 new TaskStatus() {
                     @Override
                     public void failed(String problem, String advice) {
@@ -106,7 +111,7 @@ class MigrationReporterTest {
                 <instance_attributes id='all'><nvpair id='h' name='hypervisor' value='qemu+unix:///system'/></instance_attributes>
                 <meta_attributes id='m'><nvpair id='a' name='allow-migrate' value='true'/></meta_attributes></template>
                 <primitive id='web' template='vm'><instance_attributes id='own'>
-                <nvpair id='c' name='config' value='/etc/libvirt/qemu/www.xml'/></instance_attributes></primitive></resources></configuration>
+                <nvpair id='c' name='config' value='%9$s'/></instance_attributes></primitive></resources></configuration>
                 <status><node_state id='%1$s' uname='xen%1$s' in_ccm='true' crmd='online' join='member' expected='member'><lrm><lrm_resources>
                 <lrm_resource id='web' class='ocf' provider='heartbeat' type='VirtualDomain'>
                 <lrm_rsc_op id='web_start_0' operation='start' op-status='0' rc-code='0' call-id='1' interval='0' transition-key='1:1:0:abc' last-rc-change='1'/>
@@ -122,7 +127,8 @@ class MigrationReporterTest {
                                 KEY,
                                 BEGAN.getEpochSecond(),
                                 status < 0 ? -1 : 2,
-                                laterEntry);
+                                laterEntry,
+                                directory.resolve("web.xml"));
         var root =
                 ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
                         .root();
@@ -190,15 +196,15 @@ class MigrationReporterTest {
 
     @Test
     void aFailingVirshIsReportedUnlessTheMigrationIsJustEnding() {
-        virshError = "error: authentication unavailable: no polkit agent available\n";
+        virshError = "error: failed to connect to the hypervisor\n";
         var report = report();
         report.update(migrating());
         seconds = 10;
         report.update(migrating());
         assertEquals("", failure);
         seconds = 17;
-        updateUntil(report, migrating(), () -> failure.contains("polkit"));
-        assertTrue(failure.contains("no polkit agent available"), failure);
+        updateUntil(report, migrating(), () -> failure.contains("failed to connect"));
+        assertTrue(failure.contains("failed to connect"), failure);
 
         virshError = "";
         updateUntil(report, migrating(), () -> failure.isEmpty());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.systole.cib.status.FailedCheck;
+import io.systole.host.StandIns;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

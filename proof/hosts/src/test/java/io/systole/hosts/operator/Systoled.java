@@ -13,7 +13,6 @@ import java.util.List;
 /// The operator's daemon on a host, as the user it has in the package. It is started again whenever it ends, as by systemd.
 public final class Systoled implements AutoCloseable {
     private static final String PASSWORD_CHECK = "/run/systole-check-password.sock";
-    private static final String XEN = "/run/systole-xen.sock";
     private static final String HELPER = "/run/systole-helper.sock";
     private static final String LOG = "/var/log/systoled.log";
 
@@ -50,7 +49,6 @@ public final class Systoled implements AutoCloseable {
                 """);
         HostJava java = HostJava.on(host);
         serve(host, PASSWORD_CHECK, java.program(PasswordCheck.class));
-        serveScript(host, XEN, "xen-domains");
         installHelper(host, java);
         // It ends when it is not used.
         host.start(
@@ -62,16 +60,14 @@ public final class Systoled implements AutoCloseable {
         return new Systoled(host, java);
     }
 
-    /// The root helper with its scripts, where the package has them.
+    /// The root helper with its hook, where the package has them.
     private static void installHelper(Host host, HostJava java) {
         host.run("mkdir -p /usr/lib/systole");
-        for (String name : List.of("migration-helper", "libvirt-hook"))
-            host.receive(
-                    Path.of(
-                            System.getProperty("systole.home"),
-                            "app/packages/src/main/systole",
-                            name),
-                    "/usr/lib/systole/" + name);
+        host.receive(
+                Path.of(
+                        System.getProperty("systole.home"),
+                        "app/packages/src/main/systole/libvirt-hook"),
+                "/usr/lib/systole/libvirt-hook");
         host.write(
                 "/usr/lib/systole/helper",
                 "#!/bin/sh\nexec %s \"$@\"\n"
@@ -83,13 +79,6 @@ public final class Systoled implements AutoCloseable {
     public static String asking(String request) {
         return "python3 -IS -c 'import socket, sys; s = socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); s.sendall(sys.argv[2].encode() + bytes([10])); print(s.makefile().read())' %s \"%s\""
                 .formatted(HELPER, request);
-    }
-
-    private static void serveScript(Host host, String socket, String name) {
-        host.receive(
-                Path.of(System.getProperty("systole.home"), "app/packages/src/main/systole", name),
-                "/opt/" + name);
-        serve(host, socket, List.of("/bin/sh", "/opt/" + name));
     }
 
     /// As a socket of the package, but without systemd as process 1.

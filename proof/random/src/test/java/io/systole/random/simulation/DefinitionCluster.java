@@ -35,13 +35,16 @@ final class DefinitionCluster {
     private final SimulatedCluster cluster;
     private final SimulatedDefinitions definitions;
     private final DefinitionJudge judge;
-    private final List<Event> events = new ArrayList<>(List.of(Event.of(Event.Kind.MANAGE_DEFINITIONS)));
+    private final List<Event> events =
+            new ArrayList<>(List.of(Event.of(Event.Kind.MANAGE_DEFINITIONS)));
     private final EventLog log = new EventLog();
 
     DefinitionCluster(Element configuration, long pace) {
         this.configuration = configuration;
         this.pace = pace;
-        cluster = new SimulatedCluster(configuration, SimulatedCluster.Setup.usual(pace).with(this::called));
+        cluster =
+                new SimulatedCluster(
+                        configuration, SimulatedCluster.Setup.usual(pace).with(this::called));
         definitions = cluster.manageDefinitions();
         judge = new DefinitionJudge(cluster, definitions, this::broken);
         cluster.powerOn();
@@ -76,11 +79,24 @@ final class DefinitionCluster {
             case LOSE_POWER -> cluster.membership().losePower(event.host(0));
             case BOOT_ALL -> bootAll();
             case REPORT_FACTS -> cluster.facts().start(millis(event, 0));
-            case PLANT -> definitions.alterHelpers(it -> new PlantedHelper(it, Event.constant(PlantedHelper.Defect.class, event.text(0))));
-            case SNAPSHOT -> inGuest(event, DefinitionJudge.Count.CHANGES_OF_IMAGES, SimulatedGuest::snapshot);
-            case COMMIT -> inGuest(event, DefinitionJudge.Count.CHANGES_OF_IMAGES, SimulatedGuest::commit);
-            case PIVOT -> inGuest(event, DefinitionJudge.Count.CHANGES_OF_IMAGES, SimulatedGuest::pivot);
-            case CHANGE_STATE -> inGuest(event, DefinitionJudge.Count.CHANGES_OF_STATE, SimulatedGuest::changeState);
+            case PLANT ->
+                    definitions.alterHelpers(it ->
+                            new PlantedHelper(
+                                    it, Event.constant(PlantedHelper.Defect.class, event.text(0))));
+            case SNAPSHOT ->
+                    inGuest(
+                            event,
+                            DefinitionJudge.Count.CHANGES_OF_IMAGES,
+                            SimulatedGuest::snapshot);
+            case COMMIT ->
+                    inGuest(event, DefinitionJudge.Count.CHANGES_OF_IMAGES, SimulatedGuest::commit);
+            case PIVOT ->
+                    inGuest(event, DefinitionJudge.Count.CHANGES_OF_IMAGES, SimulatedGuest::pivot);
+            case CHANGE_STATE ->
+                    inGuest(
+                            event,
+                            DefinitionJudge.Count.CHANGES_OF_STATE,
+                            SimulatedGuest::changeState);
             case EDIT -> {
                 judge.count(DefinitionJudge.Count.EDITS);
                 definitions.host(event.host(1)).edit(event.text(0));
@@ -91,7 +107,14 @@ final class DefinitionCluster {
                 host(event).copies().restore();
                 judge.restored(event.host(0));
             }
-            case FAULT -> host(event).inject(new StepFault(Event.constant(StepFault.Step.class, event.text(1)), Integer.parseInt(event.text(2)), Event.constant(StepFault.Effect.class, event.text(3)), millis(event, 4)));
+            case FAULT ->
+                    host(event)
+                            .inject(
+                                    new StepFault(
+                                            Event.constant(StepFault.Step.class, event.text(1)),
+                                            Integer.parseInt(event.text(2)),
+                                            Event.constant(StepFault.Effect.class, event.text(3)),
+                                            millis(event, 4)));
             case KILL_DAEMON -> host(event).killDaemon(millis(event, 1));
             case DETACH_CIB -> host(event).detachCib(millis(event, 1));
             case EXPECT_CURRENT -> expectCurrent();
@@ -109,9 +132,12 @@ final class DefinitionCluster {
     }
 
     /// libvirt changes no image during a migration.
-    private void inGuest(Event event, DefinitionJudge.Count count, Consumer<SimulatedGuest> change) {
+    private void inGuest(
+            Event event, DefinitionJudge.Count count, Consumer<SimulatedGuest> change) {
         String vm = event.text(0);
-        if (cluster.running().host(vm).isEmpty() || (count == DefinitionJudge.Count.CHANGES_OF_IMAGES && cluster.migrations().containsKey(vm))) return;
+        if (cluster.running().host(vm).isEmpty()
+                || (count == DefinitionJudge.Count.CHANGES_OF_IMAGES
+                        && cluster.migrations().containsKey(vm))) return;
         judge.count(count);
         change.accept(definitions.guest(vm));
     }
@@ -121,7 +147,8 @@ final class DefinitionCluster {
         // The injected faults expire, and may take another host with them.
         pass(Duration.ofSeconds(40));
         bootAll();
-        for (SimulatedHost host : cluster.hosts()) change(it -> Drain.end(it, host.name(), cluster.now()));
+        for (SimulatedHost host : cluster.hosts())
+            change(it -> Drain.end(it, host.name(), cluster.now()));
         pass(RECOVERY);
         for (String vm : vms) {
             if (judge.needsOperator(vm)) {
@@ -159,15 +186,28 @@ final class DefinitionCluster {
     private void log(String line) {
         Instant at = cluster.now();
         Element document = cluster.document();
-        log.add(() -> at + " " + line + "  " + cluster.resources().vms().stream().map(it -> describe(DefinitionNotes.of(document, it))).toList());
+        log.add(() ->
+                at
+                        + " "
+                        + line
+                        + "  "
+                        + cluster.resources().vms().stream()
+                                .map(it -> describe(DefinitionNotes.of(document, it)))
+                                .toList());
     }
 
     private static String describe(DefinitionNotes notes) {
-        return "version %d, not on %s %s".formatted(notes.version().map(DefinitionVersion::number).orElse(0L), notes.outdatedHosts(), OutdatedDisk.format(notes.outdatedDisks())).strip();
+        return "version %d, not on %s %s"
+                .formatted(
+                        notes.version().map(DefinitionVersion::number).orElse(0L),
+                        notes.outdatedHosts(),
+                        OutdatedDisk.format(notes.outdatedDisks()))
+                .strip();
     }
 
     private void broken(String what) {
         log("finding");
-        throw new Finding(what, "recent events:%n  %s".formatted(log), Documents.text(cluster.document()));
+        throw new Finding(
+                what, "recent events:%n  %s".formatted(log), Documents.text(cluster.document()));
     }
 }

@@ -57,8 +57,9 @@ final class DefinitionJudge {
             if (number > latest) open.add(new Change(number, now));
             latest = Math.max(latest, number);
             Instant limit = now.minus(WINDOW);
-            while (!open.isEmpty() && !open.getFirst().at.isAfter(limit) && !unhinderedSince.isAfter(limit))
-                secured = open.removeFirst().number;
+            while (!open.isEmpty()
+                    && !open.getFirst().at.isAfter(limit)
+                    && !unhinderedSince.isAfter(limit)) secured = open.removeFirst().number;
             isOverdue = !open.isEmpty() && !open.getFirst().at.isAfter(limit);
         }
 
@@ -89,7 +90,8 @@ final class DefinitionJudge {
 
     private Instant lastUpdate = Instant.EPOCH;
 
-    DefinitionJudge(SimulatedCluster cluster, SimulatedDefinitions definitions, Consumer<String> broken) {
+    DefinitionJudge(
+            SimulatedCluster cluster, SimulatedDefinitions definitions, Consumer<String> broken) {
         this.cluster = cluster;
         this.definitions = definitions;
         this.broken = broken;
@@ -115,27 +117,32 @@ final class DefinitionJudge {
     /// Call this after each event, and whenever time has passed.
     void update() {
         Instant now = cluster.now();
-        restored.replaceAll((host, end) -> !end.isBefore(lastUpdate) && isHindered(host) ? now.plus(SCAN) : end);
+        restored.replaceAll((host, end) ->
+                !end.isBefore(lastUpdate) && isHindered(host) ? now.plus(SCAN) : end);
         vms.forEach((name, vm) -> {
             SimulatedGuest guest = definitions.guest(name);
             var counters = cluster.running().counters(name, now);
             if (hasGivenUp()) return;
-                    if (counters.twice() > 0) {
-                        if (vm.hiddenAt.plus(SCAN).isBefore(now)) broken.accept(name + " runs twice");
-                        count(Count.HIDDEN_GUEST_STARTED_TWICE);
-                        return;
-                    }
+            if (counters.twice() > 0) {
+                if (vm.hiddenAt.plus(SCAN).isBefore(now)) broken.accept(name + " runs twice");
+                count(Count.HIDDEN_GUEST_STARTED_TWICE);
+                return;
+            }
             if (counters.starts() > vm.starts) judge(name, vm, guest);
             vm.starts = counters.starts();
             Optional<NodeName> host = cluster.running().host(name);
             if (host.isPresent()) {
                 if (definitions.host(host.get()).copies().of(name).isEmpty()) vm.hiddenAt = now;
-// The helper skips a guest whose definition is missing.
-                if (!host.equals(vm.host) || isHindered(host.get()) || vm.hiddenAt.equals(now)) vm.unhinderedSince = now;
+                // The helper skips a guest whose definition is missing.
+                if (!host.equals(vm.host) || isHindered(host.get()) || vm.hiddenAt.equals(now))
+                    vm.unhinderedSince = now;
                 vm.images.update(guest.writes(), now, vm.unhinderedSince);
                 vm.states.update(guest.state(), now, vm.unhinderedSince);
                 // What the CIB knows is outside any window.
-                if (!vm.images.open.isEmpty() && notes(name).outdatedDisks().stream().anyMatch(it -> it.used().equals(guest.image()))) vm.images.secure(guest.writes());
+                if (!vm.images.open.isEmpty()
+                        && notes(name).outdatedDisks().stream()
+                                .anyMatch(it -> it.used().equals(guest.image())))
+                    vm.images.secure(guest.writes());
             }
             vm.host = host;
         });
@@ -152,15 +159,25 @@ final class DefinitionJudge {
         SimulatedGuest.Boot boot = guest.boots().getLast();
         count(Count.BOOTS);
         if (boot.lostWrites()) {
-            if (boot.lastWrite() >= vm.images.secured) count(vm.images.isOverdue ? Count.OLD_IMAGE_WHILE_HINDERED : Count.OLD_IMAGE_IN_WINDOW);
-            else if (!boot.readAt().isAfter(restored.getOrDefault(boot.host(), Instant.EPOCH))) count(Count.OLD_IMAGE_FROM_BACKUP);
-            else broken.accept("%s boots on %s from the outdated image %s".formatted(name, boot.host(), boot.image()));
+            if (boot.lastWrite() >= vm.images.secured)
+                count(
+                        vm.images.isOverdue
+                                ? Count.OLD_IMAGE_WHILE_HINDERED
+                                : Count.OLD_IMAGE_IN_WINDOW);
+            else if (!boot.readAt().isAfter(restored.getOrDefault(boot.host(), Instant.EPOCH)))
+                count(Count.OLD_IMAGE_FROM_BACKUP);
+            else
+                broken.accept(
+                        "%s boots on %s from the outdated image %s"
+                                .formatted(name, boot.host(), boot.image()));
         }
         if (boot.lostState()) {
-            if (boot.state() < vm.states.secured) broken.accept("%s boots on %s with outdated state".formatted(name, boot.host()));
+            if (boot.state() < vm.states.secured)
+                broken.accept("%s boots on %s with outdated state".formatted(name, boot.host()));
             count(vm.states.isOverdue ? Count.OLD_STATE_WHILE_HINDERED : Count.OLD_STATE_IN_WINDOW);
         }
-        // After a loss, the guest is on another image than before, which is a change like any other.
+        // After a loss, the guest is on another image than before, which is a change like any
+        // other.
         vm.images.secure(boot.lostWrites() ? 0 : guest.writes());
         vm.states.secure(guest.state());
     }
@@ -174,16 +191,32 @@ final class DefinitionJudge {
     boolean needsOperator(String vm) {
         DefinitionNotes notes = notes(vm);
         return (!notes.outdatedDisks().isEmpty() && cluster.running().host(vm).isEmpty())
-                || cluster.hosts().stream().noneMatch(it -> definitions.host(it.name()).copies().of(vm).filter(copy -> copy.isAtLeast(notes.version().orElseThrow())).isPresent());
+                || cluster.hosts().stream()
+                        .noneMatch(it ->
+                                definitions
+                                        .host(it.name())
+                                        .copies()
+                                        .of(vm)
+                                        .filter(copy ->
+                                                copy.isAtLeast(notes.version().orElseThrow()))
+                                        .isPresent());
     }
 
     void expectCurrent(String vm) {
         DefinitionNotes notes = notes(vm);
         for (SimulatedHost host : cluster.hosts())
-            if (definitions.host(host.name()).copies().of(vm)
-                    .filter(it -> it.version().equals(notes.version()) && it.text().contains("'" + definitions.guest(vm).image() + "'")).isEmpty())
+            if (definitions
+                    .host(host.name())
+                    .copies()
+                    .of(vm)
+                    .filter(it ->
+                            it.version().equals(notes.version())
+                                    && it.text()
+                                            .contains("'" + definitions.guest(vm).image() + "'"))
+                    .isEmpty())
                 broken.accept("%s lacks the current definition of %s".formatted(host.name(), vm));
-        if (!notes.outdatedHosts().isEmpty() || !notes.outdatedDisks().isEmpty()) broken.accept(vm + " is still noted as outdated");
+        if (!notes.outdatedHosts().isEmpty() || !notes.outdatedDisks().isEmpty())
+            broken.accept(vm + " is still noted as outdated");
         if (cluster.running().host(vm).isEmpty()) broken.accept(vm + " stays down");
     }
 }

@@ -1,6 +1,5 @@
 package io.systole.random.simulation;
 
-import java.util.SplittableRandom;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.Drain;
 import io.systole.model.NodeName;
@@ -10,6 +9,7 @@ import io.systole.simulated.SimulatedHost;
 import io.systole.simulated.StepFault;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 
 /// Draws the life of a small [DefinitionCluster] from one seed. Most faults are aimed at the seconds around a change of a guest.
 final class DefinitionSimulation {
@@ -21,26 +21,35 @@ final class DefinitionSimulation {
 
     DefinitionSimulation(long seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        judged = new DefinitionCluster(configuration(2 + random.nextInt(2), 1 + random.nextInt(2)), seed);
+        judged =
+                new DefinitionCluster(
+                        configuration(2 + random.nextInt(2), 1 + random.nextInt(2)), seed);
         cluster = judged.cluster();
         judged.apply(Event.Kind.REPORT_FACTS, 1000);
     }
 
     private static Element configuration(int hosts, int vms) {
-        var text = new StringBuilder("<cib validate-with='pacemaker-3.9' crm_feature_set='3.19.0'><configuration><crm_config/><nodes>");
-        for (int i = 1; i <= hosts; i++) text.append("<node id='%1$d' uname='n%1$d'/>".formatted(i));
+        var text =
+                new StringBuilder(
+                        "<cib validate-with='pacemaker-3.9' crm_feature_set='3.19.0'><configuration><crm_config/><nodes>");
+        for (int i = 1; i <= hosts; i++)
+            text.append("<node id='%1$d' uname='n%1$d'/>".formatted(i));
         text.append("</nodes><resources><primitive id='fence' class='stonith' type='fence_xvm'/>");
         for (int i = 1; i <= vms; i++)
-            text.append("""
-                <primitive id='vm%1$d' class='ocf' provider='heartbeat' type='VirtualDomain'>
-                  <meta_attributes id='m%1$d'><nvpair id='a%1$d' name='allow-migrate' value='true'/></meta_attributes>
-                  <operations>
-                    <op id='o%1$d' name='monitor' interval='10s'/>
-                    <op id='t%1$d' name='migrate_to' interval='0' timeout='60s'/>
-                  </operations>
-                </primitive>
-                """.formatted(i));
-        return Documents.read(text + "</resources><constraints/></configuration></cib>").orElseThrow().root();
+            text.append(
+                    """
+                    <primitive id='vm%1$d' class='ocf' provider='heartbeat' type='VirtualDomain'>
+                      <meta_attributes id='m%1$d'><nvpair id='a%1$d' name='allow-migrate' value='true'/></meta_attributes>
+                      <operations>
+                        <op id='o%1$d' name='monitor' interval='10s'/>
+                        <op id='t%1$d' name='migrate_to' interval='0' timeout='60s'/>
+                      </operations>
+                    </primitive>
+                    """
+                            .formatted(i));
+        return Documents.read(text + "</resources><constraints/></configuration></cib>")
+                .orElseThrow()
+                .root();
     }
 
     DefinitionCluster judged() {
@@ -76,7 +85,8 @@ final class DefinitionSimulation {
 
     private void undrain() {
         for (SimulatedHost host : cluster.hosts())
-            if (Drain.isOn(cluster.document(), host.name())) judged.apply(Event.Kind.UNDRAIN, host.name());
+            if (Drain.isOn(cluster.document(), host.name()))
+                judged.apply(Event.Kind.UNDRAIN, host.name());
     }
 
     private void hinder(NodeName host) {
@@ -85,7 +95,13 @@ final class DefinitionSimulation {
             case 1 -> judged.apply(Event.Kind.DETACH_CIB, host, random.nextInt(5000));
             default -> {
                 for (int left = 1 + random.nextInt(2); left > 0; left--)
-                    judged.apply(Event.Kind.FAULT, host, Event.word(one(List.of(StepFault.Step.values()))), random.nextInt(3), Event.word(one(List.of(StepFault.Effect.values()))), random.nextInt(20_000));
+                    judged.apply(
+                            Event.Kind.FAULT,
+                            host,
+                            Event.word(one(List.of(StepFault.Step.values()))),
+                            random.nextInt(3),
+                            Event.word(one(List.of(StepFault.Effect.values()))),
+                            random.nextInt(20_000));
             }
         }
     }

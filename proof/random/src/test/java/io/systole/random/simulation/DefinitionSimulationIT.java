@@ -20,14 +20,23 @@ class DefinitionSimulationIT {
         int most = Integer.getInteger("systole.simulation.transitions", 4000);
         var progress = new Progress(most);
         // The simulated tasks take turns much faster with a virtual thread.
-        Thread.startVirtualThread(() -> {
-            for (long seed = Long.getLong("systole.simulation.seed", 1); progress.done() < most; seed++) {
-                var walk = new DefinitionSimulation(seed);
-                findings.collect("definitions-" + seed, walk::run, walk.judged()::script);
-                walk.judged().judge().counts().forEach((it, count) -> counts.merge(it, count, Integer::sum));
-                progress.add(seed, walk.judged().cluster().transitions());
-            }
-        }).join();
+        Thread.startVirtualThread(
+                        () -> {
+                            for (long seed = Long.getLong("systole.simulation.seed", 1);
+                                    progress.done() < most;
+                                    seed++) {
+                                var walk = new DefinitionSimulation(seed);
+                                findings.collect(
+                                        "definitions-" + seed, walk::run, walk.judged()::script);
+                                walk.judged()
+                                        .judge()
+                                        .counts()
+                                        .forEach((it, count) ->
+                                                counts.merge(it, count, Integer::sum));
+                                progress.add(seed, walk.judged().cluster().transitions());
+                            }
+                        })
+                .join();
         System.out.println(progress.done() + " transitions carried out: " + counts);
 
         assertEquals(List.of(), findings.kinds(), "promises broken");

@@ -46,8 +46,22 @@ record EventPlayer(
                     TRY_LOSS,
                     TRY_SHUTDOWN ->
                     throw new IllegalArgumentException(event + " is for the judges");
-            case MANAGE_DEFINITIONS, PLANT, SNAPSHOT, COMMIT, PIVOT, CHANGE_STATE, EDIT, DELETE_DEFINITIONS, BACK_UP_DEFINITIONS, RESTORE_DEFINITIONS, FAULT, KILL_DAEMON, DETACH_CIB, EXPECT_CURRENT ->
-                    throw new IllegalArgumentException(event + " needs manage-definitions as the first line");
+            case MANAGE_DEFINITIONS,
+                    PLANT,
+                    SNAPSHOT,
+                    COMMIT,
+                    PIVOT,
+                    CHANGE_STATE,
+                    EDIT,
+                    DELETE_DEFINITIONS,
+                    BACK_UP_DEFINITIONS,
+                    RESTORE_DEFINITIONS,
+                    FAULT,
+                    KILL_DAEMON,
+                    DETACH_CIB,
+                    EXPECT_CURRENT ->
+                    throw new IllegalArgumentException(
+                            event + " needs manage-definitions as the first line");
             case DRAIN -> drain(event.host(0));
             case UNDRAIN -> {
                 health.drained.remove(event.host(0));

@@ -27,7 +27,14 @@ record PlantedHelper(DefinitionHelper helper, Defect defect) implements Definiti
     public Inspection inspect(List<String> vms) throws IOException {
         Inspection found = helper.inspect(vms);
         if (defect != Defect.SEES_ONLY_OVERLAYS) return found;
-        return new Inspection(found.reports().stream().filter(it -> it.changes().stream().noneMatch(change -> change.kind() == DeviceChange.Kind.IMAGE)).toList(), found.findings());
+        return new Inspection(
+                found.reports().stream()
+                        .filter(it ->
+                                it.changes().stream()
+                                        .noneMatch(
+                                                change -> change.kind() == DeviceChange.Kind.IMAGE))
+                        .toList(),
+                found.findings());
     }
 
     @Override
@@ -36,13 +43,18 @@ record PlantedHelper(DefinitionHelper helper, Defect defect) implements Definiti
     }
 
     @Override
-    public Copies fetch(Map<String, DefinitionVersion> versions, List<NodeName> sources) throws IOException {
+    public Copies fetch(Map<String, DefinitionVersion> versions, List<NodeName> sources)
+            throws IOException {
         return helper.fetch(versions, defect == Defect.NEVER_FETCHES ? List.of() : sources);
     }
 
     @Override
-    public NewVersion follow(String vm, DefinitionVersion current, List<String> devices, List<NodeName> peers) throws IOException {
+    public NewVersion follow(
+            String vm, DefinitionVersion current, List<String> devices, List<NodeName> peers)
+            throws IOException {
         NewVersion written = helper.follow(vm, current, devices, peers);
-        return defect == Defect.FORGETS_LACKING_HOSTS ? new NewVersion(written.version(), List.of()) : written;
+        return defect == Defect.FORGETS_LACKING_HOSTS
+                ? new NewVersion(written.version(), List.of())
+                : written;
     }
 }

@@ -1,0 +1,128 @@
+package io.systole.host.driver;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.host.protocol.HypervisorLoad;
+import io.systole.host.protocol.ListedDomain;
+import io.systole.model.GuestKind;
+import io.systole.pacemaker.tools.Programs;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The drivers of this host. This is the one place that finds the driver and the domain name of a VM. Thread-safe.
+public final class GuestDrivers {
+    private final HostSystem host;
+    private final LocalDefinitions definitions;
+    private final LibvirtGuests libvirtGuests;
+    private final XlDriver xl;
+
+    /// By URI.
+    private final Map<String, GuestDriver> libvirt = new ConcurrentHashMap<>();
+
+    /// @param root the directory that holds `etc`, `proc` and `run`
+    public GuestDrivers(
+            Programs programs,
+            Path root,
+            LocalDefinitions definitions,
+            LibvirtGuests libvirtGuests,
+            InstantSource clock) {
+        this.host = new HostSystem(programs, root);
+        this.definitions = definitions;
+        this.libvirtGuests = libvirtGuests;
+        this.xl = new XlDriver(host, definitions, clock);
+    }
+
+    /// Finds the VM by a recent reading of its definition. The prechecks report a definition that is missing or unreadable.
+    public LocalVm find(Guest vm) {
+        try {
+            return find(vm, definitions.recent(vm));
+        } catch (IOException | InvalidPathException unreadable) {
+            return find(vm, Optional.empty());
+        }
+    }
+
+    /// Finds the VM by this copy of its definition.
+    public LocalVm find(Guest vm, Optional<LocalDefinitions.Entry> copy) {
+        String defined = copy.map(it -> it.check().domain()).orElse("");
+        String domain =
+                vm.kind().domain(vm.resource(), vm.parameters(), defined).orElse(vm.resource());
+        if (vm.kind() == GuestKind.XL) return new LocalVm(vm, copy, domain, xl);
+        // Without the parameter, the agent takes libvirt's default, which must fit the definition.
+        String uri =
+                firstGiven(
+                        vm.parameters().getOrDefault("hypervisor", ""),
+                        copy.flatMap(it -> it.check().definition())
+                                .map(Definition::hypervisor)
+                                .orElse(""),
+                        vm.libvirtUri());
+        return new LocalVm(vm, copy, domain, libvirt.computeIfAbsent(uri, this::libvirtDriver));
+    }
+
+    private static String firstGiven(String... values) {
+        return Stream.of(values).filter(it -> !it.isEmpty()).findFirst().orElseThrow();
+    }
+
+    private GuestDriver libvirtDriver(String uri) {
+        return switch (GuestKind.ofLibvirt(uri)) {
+            case QEMU -> new QemuDriver(host, uri, libvirtGuests);
+            case XEN_LIBVIRT -> new XenLibvirtDriver(host, uri, libvirtGuests);
+            case XL, OTHER -> new LibvirtDriver(host, uri, libvirtGuests);
+        };
+    }
+
+    /// Groups VMs by their drivers.
+    public static Map<GuestDriver, List<LocalVm>> byDriver(List<LocalVm> vms) {
+        return vms.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                LocalVm::driver, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /// Lists all domains of the hypervisors that these VMs use.
+    public List<ListedDomain> list(List<Guest> vms) throws IOException {
+        var domains = new ArrayList<ListedDomain>();
+        for (var it : byDriver(vms.stream().map(this::find).toList()).entrySet())
+            try {
+                domains.addAll(it.getKey().list(resources(it.getValue())));
+            } catch (IOException failure) {
+                if (!HostSystem.isNotInstalled(failure)) throw failure;
+            }
+        return domains;
+    }
+
+    /// Returns the load of the first hypervisor that has any: a host runs Xen or QEMU. Each gets the names of all VMs, because
+    /// Xen's guests may be spread over two drivers.
+    public HypervisorLoad load(List<Guest> vms) throws IOException {
+        List<LocalVm> found = vms.stream().map(this::find).toList();
+        for (GuestDriver driver : byDriver(found).keySet())
+            try {
+                HypervisorLoad load = driver.load(resources(found));
+                if (!load.equals(HypervisorLoad.NONE)) return load;
+            } catch (IOException failure) {
+                if (!HostSystem.isNotInstalled(failure)) throw failure;
+            }
+        return HypervisorLoad.NONE;
+    }
+
+    private static Map<String, String> resources(List<LocalVm> vms) {
+        var byDomain = new HashMap<String, String>();
+        vms.forEach(it -> byDomain.put(it.domain(), it.resource()));
+        return byDomain;
+    }
+
+    /// Destroys a domain that a failed migration of `xl` has left, and no other.
+    public void removeLeftover(int id, String name) throws IOException {
+        xl.removeLeftover(id, name);
+    }
+}

@@ -1,0 +1,180 @@
+package io.systole.host.driver;
+
+import static java.util.Objects.requireNonNull;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.xen.XenDomain.State;
+import io.systole.host.driver.LibvirtGuests.RunningDomain;
+import io.systole.host.files.FileErrors;
+import io.systole.host.files.LibvirtRunDirectory;
+import io.systole.host.protocol.ListedDomain;
+import io.systole.model.GuestKind;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.Programs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+
+/// The [GuestDriver] for what all of libvirt's hypervisors have in common. By itself it serves [GuestKind#OTHER].
+sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirtDriver {
+    static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final String SEPARATOR = "/";
+
+    /// The URIs of other hosts that may be tested. Other transports and parameters can name a program, which would run as root.
+    private static final Pattern HARMLESS_URI =
+            Pattern.compile(
+                    "(qemu|xen)(\\+(ssh|tcp|tls))?://(WORD@)?(WORD|\\[[0-9A-Fa-f:]+])(:\\d+)?/system(\\?OPTION(&OPTION)*)?"
+                            .replace("WORD", "\\w[\\w.-]*")
+                            .replace(
+                                    "OPTION",
+                                    "((no_verify|no_tty)=[01]|(keyfile|pkipath)=/[\\w./-]+)"));
+
+    final HostSystem host;
+    private final String uri;
+    private final LibvirtGuests guests;
+    private final LibvirtRunDirectory running;
+    private final ComparisonCache comparisons = new ComparisonCache();
+
+    LibvirtDriver(HostSystem host, String uri, LibvirtGuests guests) {
+        this.host = host;
+        this.uri = uri;
+        this.guests = guests;
+        this.running = LibvirtRunDirectory.of(host.root(), uri);
+    }
+
+    @Override
+    public GuestKind kind() {
+        return GuestKind.ofLibvirt(uri);
+    }
+
+    /// Returns whether libvirt is worth a query, which would start it. A remote hypervisor is not: every host would report its
+    /// domains as its own.
+    boolean mayHaveGuests() {
+        return uri.matches("\\w+(\\+unix)?:///(system)?") && running.mayHaveGuests();
+    }
+
+    /// Runs a command of `virsh` that changes nothing.
+    String query(String... arguments) throws IOException {
+        return virsh(List.of("virsh", "--readonly"), arguments);
+    }
+
+    /// Runs a command of `virsh` that changes something.
+    void change(String... arguments) throws IOException {
+        virsh(List.of("virsh"), arguments);
+    }
+
+    private String virsh(List<String> start, String... arguments) throws IOException {
+        var command = new ArrayList<>(start);
+        command.addAll(List.of("--connect", uri));
+        command.addAll(List.of(arguments));
+        return host.run("virsh " + arguments[0], LIMIT, command);
+    }
+
+    /// Lists the paused domains first, then all. In the other order, a paused domain that ends in between would seem to run.
+    @Override
+    public List<ListedDomain> list(Map<String, String> resources) throws IOException {
+        if (!mayHaveGuests()) return List.of();
+        String lists = "list --name --state-paused; echo %s; list --name".formatted(SEPARATOR);
+        Programs.Result answer =
+                host.attempt(LIMIT, List.of("virsh", "--readonly", "--connect", uri, lists));
+        List<String> lines = answer.output().lines().toList();
+        int middle = lines.indexOf(SEPARATOR);
+        if (answer.exitCode() != 0 || middle < 0 || answer.errors().contains("error:"))
+            throw new IOException(
+                    "virsh: " + answer.errors().lines().findFirst().orElse("no list"));
+        return lines.stream()
+                .skip(middle + 1)
+                .filter(it -> !it.isEmpty())
+                .map(it ->
+                        new ListedDomain(
+                                it,
+                                lines.subList(0, middle).contains(it)
+                                        ? State.PAUSED
+                                        : State.RUNNING,
+                                Optional.ofNullable(resources.get(it)),
+                                OptionalInt.empty(),
+                                false))
+                .toList();
+    }
+
+    @Override
+    public Inspection inspect(Map<String, Definition> definitions) throws IOException {
+        LibvirtGuests.Answer answer = guests.running(uri, definitions.keySet());
+        var inspected = new LinkedHashMap<String, InspectedGuest>();
+        for (RunningDomain it : answer.running().values()) {
+            if (it.isInTransit()) continue;
+            String name = it.xml().name();
+            var comparison = comparisons.between(requireNonNull(definitions.get(name)), it.xml());
+            inspected.put(
+                    name,
+                    new InspectedGuest(
+                            comparison.images(),
+                            comparison.changes(),
+                            it.pause(),
+                            Optional.of(it.xml())));
+        }
+        return new Inspection(inspected, answer.unreadable());
+    }
+
+    @Override
+    public DomainFiles files(String domain) {
+        Path data = directory("var/lib/libvirt");
+        return new DomainFiles(
+                Optional.of(directory("etc/libvirt").resolve(domain + ".xml")),
+                data.resolve("save/" + domain + ".save"),
+                Optional.of(data.resolve("snapshot/" + domain)));
+    }
+
+    /// Returns this hypervisor's directory below one of libvirt's. It has the same name in all of them.
+    private Path directory(String parent) {
+        return host.root().resolve(parent).resolve(String.valueOf(running.path().getFileName()));
+    }
+
+    @Override
+    public Map<String, Path> autostarts() throws IOException {
+        var links = new HashMap<String, Path>();
+        for (Path link : FileErrors.list(directory("etc/libvirt").resolve("autostart")))
+            if (FileErrors.exists(link))
+                links.put(String.valueOf(link.getFileName()).replaceFirst("\\.xml$", ""), link);
+        return links;
+    }
+
+    @Override
+    public Optional<String> shutdownService() throws IOException {
+        return host.isActive("libvirt-guests") ? Optional.of("libvirt-guests") : Optional.empty();
+    }
+
+    @Override
+    public List<String> connectionTest(Guest vm, NodeName target) throws IOException {
+        String remote = remoteUri(vm.parameters(), target.value());
+        if (!HARMLESS_URI.matcher(remote).matches())
+            throw new IOException("only plain URIs of qemu or xen, by ssh, tcp or tls, are tried");
+        return List.of("virsh", "--readonly", "--connect", remote, "hostname");
+    }
+
+    /// Returns the target's URI as the resource agent builds it.
+    private String remoteUri(Map<String, String> parameters, String target) {
+        String given = parameters.getOrDefault("remoteuri", "");
+        if (!given.isEmpty()) return given.replace("%n", target);
+        String transport = parameters.getOrDefault("migration_transport", "");
+        String user = parameters.getOrDefault("migration_user", "");
+        String name = target.replaceFirst("\\..*", "");
+        return "%s%s://%s%s/system"
+                .formatted(
+                        uri.replaceFirst(":.*", ""),
+                        transport.isEmpty() ? "" : "+" + transport,
+                        user.matches("[a-z][a-z0-9-]*") ? user + "@" : "",
+                        name
+                                + parameters.getOrDefault("migration_network_suffix", "")
+                                + target.substring(name.length()));
+    }
+}

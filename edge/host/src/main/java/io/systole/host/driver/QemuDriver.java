@@ -1,0 +1,194 @@
+package io.systole.host.driver;
+
+import io.systole.cib.status.DiskJob;
+import io.systole.control.load.LoadMeter;
+import io.systole.control.migration.Hypervisor;
+import io.systole.control.migration.Hypervisor.Job;
+import io.systole.control.report.MigrationProgress;
+import io.systole.host.driver.HostSystem.RootProcess;
+import io.systole.host.protocol.HypervisorLoad;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The [GuestDriver] for QEMU by libvirt.
+final class QemuDriver extends LibvirtDriver {
+    private static final Pattern JOB_STATISTIC = Pattern.compile("(?m)^(\\w+): *(\\d{1,18})");
+    private static final Pattern LOAD_STATISTIC = Pattern.compile("(?m)^ +([\\w.]+)=(\\d{1,19})$");
+    private static final Pattern GUEST_GONE =
+            Pattern.compile("\\(error: (failed to get domain|.*domain is not running)");
+    private static final Pattern MIGRATING_VIRSH = Pattern.compile("^(\\S*/)?virsh .*\\bmigrate ");
+
+    private final DiskJobs diskJobs = new DiskJobs();
+
+    QemuDriver(HostSystem host, String uri, LibvirtGuests guests) {
+        super(host, uri, guests);
+    }
+
+    @Override
+    public HypervisorLoad load(Map<String, String> resources) throws IOException {
+        if (!mayHaveGuests()) return HypervisorLoad.NONE;
+        // Without `--nowait` libvirt waits 30 s for each domain that is arriving or hung.
+        String statistics =
+                query(
+                        "domstats",
+                        "--nowait",
+                        "--list-active",
+                        "--cpu-total",
+                        "--vcpu",
+                        "--balloon");
+        var vms = new ArrayList<HypervisorLoad.Vm>();
+        for (String block : statistics.split("(?m)^Domain: '", -1)) {
+            String domain = block.split("'\n", 2)[0];
+            String resource = resources.get(domain);
+            if (resource != null) vms.add(load(resource, domain, block));
+        }
+        return new HypervisorLoad(vms, Optional.empty());
+    }
+
+    /// The time that the guest's vCPUs have waited for a core counts as processor time: it is demand, too.
+    private static HypervisorLoad.Vm load(String resource, String domain, String statistics) {
+        var values = new HashMap<String, Double>();
+        for (MatchResult it : LOAD_STATISTIC.matcher(statistics).results().toList())
+            values.merge(
+                    it.group(1).replaceFirst("^vcpu\\.\\d+\\.delay$", "cpu.time"),
+                    Double.valueOf(it.group(2)),
+                    Double::sum);
+        double memory = values.getOrDefault("balloon.current", 0.0);
+        return new HypervisorLoad.Vm(
+                resource,
+                domain,
+                new LoadMeter.Counter(
+                        values.getOrDefault("cpu.time", 0.0) / 1e9, (long) memory / 1024),
+                (long) (values.getOrDefault("balloon.rss", memory) / 1024));
+    }
+
+    /// Blocks during the guest's final pause.
+    @Override
+    public Job job(String domain) throws IOException {
+        Map<String, Long> values;
+        try {
+            values = statistics(query("domjobinfo", "--domain", domain, "--rawstats"));
+        } catch (IOException failure) {
+            String cause = String.valueOf(failure.getMessage());
+            if (GUEST_GONE.matcher(cause).find()) return new Hypervisor.Unknown(cause, true);
+            throw failure;
+        }
+        long total = values.getOrDefault("memory_total", 0L);
+        if (total == 0) return new Hypervisor.Idle();
+        long remaining = Math.min(total, values.getOrDefault("memory_remaining", total));
+        OptionalLong rate = above(0, values.get("memory_bps"));
+        return new Hypervisor.Copying(
+                new MigrationProgress(
+                        1 - (double) remaining / total,
+                        rate,
+                        rate.stream().map(it -> remaining / it).findFirst(),
+                        above(1, values.get("memory_iteration")),
+                        above(0, values.get("auto_converge_throttle"))),
+                remaining,
+                values.getOrDefault("memory_processed", 0L),
+                Duration.ofMillis(values.getOrDefault("downtime", 0L)));
+    }
+
+    private static OptionalLong above(long limit, @Nullable Long value) {
+        return value != null && value > limit ? OptionalLong.of(value) : OptionalLong.empty();
+    }
+
+    /// libvirt measures the pause with the clocks of both hosts.
+    @Override
+    public Optional<Duration> lastPause(String domain) throws IOException {
+        String answer =
+                query(
+                        "domjobinfo",
+                        "--domain",
+                        domain,
+                        "--rawstats",
+                        "--completed",
+                        "--keep-completed");
+        return Optional.ofNullable(statistics(answer).get("downtime")).map(Duration::ofMillis);
+    }
+
+    private static Map<String, Long> statistics(String answer) throws IOException {
+        if (!answer.contains("Job type:"))
+            throw new IOException("`virsh domjobinfo` answers in an unknown form");
+        var values = new HashMap<String, Long>();
+        JOB_STATISTIC
+                .matcher(answer)
+                .results()
+                .forEach(it -> values.put(it.group(1), Long.valueOf(it.group(2))));
+        return values;
+    }
+
+    @Override
+    public void allowPause(String domain, Duration pause) throws IOException {
+        checkIsLeaving(domain);
+        change(
+                "migrate-setmaxdowntime",
+                "--downtime",
+                Long.toString(pause.toMillis()),
+                "--domain",
+                domain);
+    }
+
+    @Override
+    public void abort(String resource, String domain) throws IOException {
+        checkIsLeaving(domain);
+        change("domjobabort", "--domain", domain);
+        try {
+            endWaitForLostTarget(resource, domain);
+        } catch (IOException unknown) {
+            // The abort has worked. The agent then ends half a minute later.
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// The domain's job might also be a backup, a snapshot or an incoming migration.
+    private void checkIsLeaving(String domain) throws IOException {
+        if (!hasJobLine(domain, "Operation: *Outgoing migration"))
+            throw new IOException("libvirt reports no outgoing migration");
+    }
+
+    private boolean hasJobLine(String domain, String line) throws IOException {
+        return Pattern.compile("(?m)^" + line)
+                .matcher(query("domjobinfo", "--domain", domain))
+                .find();
+    }
+
+    /// After an abort the agent's `virsh` tells the target, and waits half a minute for one that is lost. A target that is still a
+    /// member must get that message, to remove its copy before it is probed. A lost one is fenced.
+    private void endWaitForLostTarget(String resource, String domain)
+            throws IOException, InterruptedException {
+        String members = host.run("crm_node", LIMIT, List.of("crm_node", "--list"));
+        for (MatchResult lost :
+                Pattern.compile("(?m)^\\S+ (\\S+) lost$").matcher(members).results().toList())
+            for (RootProcess virsh : host.processes(MIGRATING_VIRSH))
+                if (virsh.hasInEnvironment(
+                                "OCF_RESOURCE_INSTANCE=" + resource,
+                                "OCF_RESKEY_CRM_meta_migrate_target=" + lost.group(1))
+                        && awaitRunning(domain)) host.signal(virsh, "TERM");
+    }
+
+    /// Returns whether the guest runs without a job within two seconds.
+    private boolean awaitRunning(String domain) throws IOException, InterruptedException {
+        for (int i = 0; i < 10; i++) {
+            if (hasJobLine(domain, "Job type: *None")
+                    && query("domstate", "--domain", domain).strip().equals("running")) return true;
+            Thread.sleep(200);
+        }
+        return false;
+    }
+
+    @Override
+    public Optional<DiskJob> diskJob(String domain) throws IOException {
+        return diskJobs.of(host.root(), domain);
+    }
+}

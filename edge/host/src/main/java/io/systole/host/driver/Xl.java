@@ -1,0 +1,135 @@
+package io.systole.host.driver;
+
+import io.systole.control.load.LoadMeter.Counter;
+import io.systole.control.report.LoadReport;
+import io.systole.control.xen.XenDomain;
+import io.systole.control.xen.XenDomain.State;
+import io.systole.host.files.FileErrors;
+import io.systole.host.protocol.HypervisorLoad;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Runs Xen's command `xl`, and parses its answers.
+record Xl(HostSystem host) {
+    private static final Duration LIMIT = Duration.ofSeconds(45);
+
+    private static final Pattern ROW =
+            Pattern.compile(
+                    "(?m)^(\\S+) +(\\d{1,9}) +(\\d{1,12}) +\\d+ +([-r][-b][-p][-s]\\S[-d]) +(\\d+\\.\\d+)$");
+    private static final Pattern JSON_NAME = Pattern.compile("\"name\": *\"([^\"]*)\"");
+    private static final Pattern JSON_DISK = Pattern.compile("\"pdev_path\": *\"([^\"]*)\"");
+
+    /// A row of `xl list`.
+    ///
+    /// @param counter the memory, and the processor time that the domain has used. Xen does not report how long it has waited
+    record Row(String name, int id, State state, Counter counter) {}
+
+    private String run(String... arguments) throws IOException {
+        return host.run(
+                "xl " + arguments[0],
+                LIMIT,
+                Stream.concat(Stream.of("xl"), Stream.of(arguments)).toList());
+    }
+
+    /// Returns all domains, beginning with Domain-0.
+    List<Row> list() throws IOException {
+        List<Row> rows = ROW.matcher(run("list")).results().map(Xl::row).toList();
+        if (rows.isEmpty()) throw new IOException("`xl list` answers in an unknown form");
+        return rows;
+    }
+
+    private static Row row(MatchResult columns) {
+        return new Row(
+                columns.group(1),
+                Integer.parseInt(columns.group(2)),
+                state(columns.group(4)),
+                new Counter(
+                        Double.parseDouble(columns.group(5)), Long.parseLong(columns.group(3))));
+    }
+
+    /// The flags: running, blocked, paused, shut down, the reason for that, dying.
+    private static State state(String flags) {
+        if (flags.endsWith("----")) return State.RUNNING;
+        if (flags.endsWith("p---")) return State.PAUSED;
+        return flags.endsWith("ss-") ? State.SUSPENDED : State.ENDED;
+    }
+
+    /// Returns what each domain has as disks, by its name: files, devices, or the targets of scripts.
+    Map<String, List<String>> disks() throws IOException {
+        var disks = new HashMap<String, List<String>>();
+        for (String domain : run("list", "--long").split("\"config\":", -1)) {
+            Matcher name = JSON_NAME.matcher(domain);
+            if (name.find())
+                disks.put(
+                        name.group(1),
+                        JSON_DISK
+                                .matcher(domain)
+                                .results()
+                                .map(it -> it.group(1).replace("\\/", "/"))
+                                .toList());
+        }
+        if (disks.isEmpty()) throw new IOException("`xl list --long` answers in an unknown form");
+        return disks;
+    }
+
+    /// @param resources the cluster's VMs, by domain name
+    HypervisorLoad load(Map<String, String> resources) throws IOException {
+        String info = run("info");
+        // Without the boot option dom0_mem, Domain-0 has all memory, and gives it to the guests on
+        // demand.
+        boolean isDom0Fixed = info.contains("dom0_mem=");
+        var vms = new ArrayList<HypervisorLoad.Vm>();
+        double otherSeconds = 0;
+        long otherMemory = 0;
+        for (Row row : list()) {
+            String resource = resources.get(row.name);
+            if (resource != null)
+                vms.add(new HypervisorLoad.Vm(resource, row.name, row.counter, 0));
+            // Skip the extra domain of a migration: its guest is counted on the other host.
+            else if (XenDomain.guest(row.name).equals(row.name)) {
+                otherSeconds += row.counter.cpuSeconds();
+                if (row.id != 0 || isDom0Fixed) otherMemory += row.counter.memory();
+            }
+        }
+        var capacity =
+                new LoadReport.Amount(
+                        (double) number(info, "nr_cpus"), number(info, "total_memory"));
+        return new HypervisorLoad(
+                vms,
+                Optional.of(
+                        new HypervisorLoad.Machine(
+                                capacity, new Counter(otherSeconds, otherMemory), !isDom0Fixed)));
+    }
+
+    private static long number(String info, String name) throws IOException {
+        var line = Pattern.compile("(?m)^" + name + " *: (\\d{1,12})$").matcher(info);
+        if (!line.find()) throw new IOException("`xl info` does not report " + name);
+        return Long.parseLong(line.group(1));
+    }
+
+    /// `xl` runs the scripts that release a domain's disks and interfaces. They need more rights than the confined helper has, so
+    /// systemd runs the command.
+    void destroy(int id) throws IOException {
+        var command = new ArrayList<String>();
+        if (FileErrors.exists(host.root().resolve("run/systemd/system")))
+            command.addAll(
+                    List.of(
+                            "systemd-run",
+                            "--quiet",
+                            "--wait",
+                            "--pipe",
+                            "--collect",
+                            "--property=DefaultDependencies=no"));
+        command.addAll(List.of("xl", "destroy", Integer.toString(id)));
+        host.run("xl destroy", LIMIT, command);
+    }
+}

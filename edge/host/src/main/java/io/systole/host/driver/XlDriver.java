@@ -1,0 +1,191 @@
+package io.systole.host.driver;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.XenDiskComparison;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.Hypervisor.Job;
+import io.systole.control.xen.XenDomain;
+import io.systole.control.xen.XenDomain.State;
+import io.systole.host.files.FileErrors;
+import io.systole.host.protocol.HypervisorLoad;
+import io.systole.host.protocol.ListedDomain;
+import io.systole.model.GuestKind;
+import io.systole.model.NodeName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The [GuestDriver] for Xen by `xl`.
+final class XlDriver implements GuestDriver {
+    /// How long the guests' disks are cached. Nothing shows that they have changed, and the query is costly.
+    private static final Duration DISKS_MAX_AGE = Duration.ofSeconds(30);
+
+    private final HostSystem host;
+    private final LocalDefinitions definitions;
+    private final InstantSource clock;
+    private final Xl xl;
+    private final XlMigrations migrations;
+
+    private Map<String, List<String>> disks = Map.of();
+    private Set<String> disksAskedFor = Set.of();
+    private Instant disksAskedAt = Instant.EPOCH;
+
+    XlDriver(HostSystem host, LocalDefinitions definitions, InstantSource clock) {
+        this.host = host;
+        this.definitions = definitions;
+        this.clock = clock;
+        this.xl = new Xl(host);
+        this.migrations = new XlMigrations(host, clock);
+    }
+
+    @Override
+    public GuestKind kind() {
+        return GuestKind.XL;
+    }
+
+    @Override
+    public List<ListedDomain> list(Map<String, String> resources) throws IOException {
+        // Before and after: a sender that ends or begins meanwhile is seen too.
+        var sent = new HashSet<>(migrations.sentWords());
+        List<Xl.Row> rows = xl.list();
+        sent.addAll(migrations.sentWords());
+        return rows.stream()
+                .filter(it -> it.id() != 0)
+                .map(it ->
+                        new ListedDomain(
+                                it.name(),
+                                it.state(),
+                                Optional.ofNullable(resources.get(XenDomain.guest(it.name()))),
+                                OptionalInt.of(it.id()),
+                                Stream.of(
+                                                Integer.toString(it.id()),
+                                                it.name(),
+                                                XenDomain.guest(it.name()))
+                                        .anyMatch(sent::contains)))
+                .toList();
+    }
+
+    /// Destroys a domain if it still has this name, the name is that of a migration's second domain, and it does not run.
+    void removeLeftover(int id, String name) throws IOException {
+        if (!new XenDomain(name, id, State.PAUSED, false).isCopy())
+            throw new IOException("'%s' is not the name of a leftover".formatted(name));
+        if (xl.list().stream()
+                .noneMatch(it ->
+                        it.id() == id
+                                && it.name().equals(name)
+                                && (it.state() == State.PAUSED || it.state() == State.SUSPENDED)))
+            throw new IOException("domain %d is not a paused or suspended %s".formatted(id, name));
+        xl.destroy(id);
+    }
+
+    /// Compares only the disks. A paused guest is reported with the leftovers, because a migration may have paused it.
+    @Override
+    public synchronized Inspection inspect(Map<String, Definition> defined) throws IOException {
+        Instant now = clock.instant();
+        if (!disksAskedFor.containsAll(defined.keySet())
+                || Duration.between(disksAskedAt, now).abs().compareTo(DISKS_MAX_AGE) >= 0) {
+            disks = xl.disks();
+            disksAskedAt = now;
+        }
+        disksAskedFor = Set.copyOf(defined.keySet());
+        var guests = new LinkedHashMap<String, InspectedGuest>();
+        defined.forEach((domain, definition) -> {
+            List<String> used = disks.get(domain);
+            if (used != null)
+                guests.put(
+                        domain,
+                        new InspectedGuest(
+                                List.of(),
+                                XenDiskComparison.between(definition, used),
+                                Optional.empty(),
+                                Optional.empty()));
+        });
+        return new Inspection(guests, Map.of());
+    }
+
+    @Override
+    public DomainFiles files(String domain) {
+        return new DomainFiles(
+                Optional.empty(),
+                host.root().resolve("var/lib/xen/save").resolve(domain),
+                Optional.empty());
+    }
+
+    @Override
+    public Map<String, Path> autostarts() throws IOException {
+        List<Path> links = FileErrors.list(host.root().resolve("etc/xen/auto"));
+        if (links.isEmpty() || isXendomainsDisabled()) return Map.of();
+        var byDomain = new HashMap<String, Path>();
+        for (Path link : links)
+            definitions
+                    .read(link.toString(), Definition.Kind.XEN)
+                    .ifPresent(it -> byDomain.put(Definition.xlName(it.copy().text()), link));
+        return byDomain;
+    }
+
+    private boolean isXendomainsDisabled() {
+        try {
+            return host.attempt(
+                            Duration.ofSeconds(5), List.of("systemctl", "is-enabled", "xendomains"))
+                    .output()
+                    .matches("disabled|masked.*");
+        } catch (IOException withoutSystemd) {
+            return false;
+        }
+    }
+
+    @Override
+    public Optional<String> shutdownService() throws IOException {
+        return host.isActive("xendomains") && !isLimitedToAutostarts()
+                ? Optional.of("xendomains")
+                : Optional.empty();
+    }
+
+    private boolean isLimitedToAutostarts() throws IOException {
+        for (String name : List.of("etc/default/xendomains", "etc/sysconfig/xendomains")) {
+            Path file = host.root().resolve(name);
+            if (FileErrors.exists(file)
+                    && new String(Files.readAllBytes(file), UTF_8)
+                            .lines()
+                            .anyMatch(it -> it.matches("XENDOMAINS_AUTO_ONLY=[\"']?true.*")))
+                return true;
+        }
+        return false;
+    }
+
+    @Override
+    public List<String> connectionTest(Guest vm, NodeName target) throws IOException {
+        if (!vm.parameters().getOrDefault("node_ip_attribute", "").isEmpty())
+            throw new IOException("addresses from node_ip_attribute are not tried");
+        return List.of("ssh", "-o", "BatchMode=yes", target.value(), "true");
+    }
+
+    @Override
+    public HypervisorLoad load(Map<String, String> resources) throws IOException {
+        return xl.load(resources);
+    }
+
+    @Override
+    public Job job(String domain) throws IOException {
+        return migrations.job(domain);
+    }
+
+    @Override
+    public void abort(String resource, String domain) throws IOException {
+        migrations.abort(domain);
+    }
+}

@@ -1,0 +1,50 @@
+package io.systole.host.helper;
+
+import io.systole.host.driver.LocalVm;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/// The part of the root helper that tests the connections over which a VM would migrate.
+record ConnectionTester(Programs programs, LocalVm vm) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /// @return lines of `reachable|unreachable|untested HOST REASON`
+    List<String> test(List<NodeName> targets) {
+        var attempts =
+                targets.stream()
+                        .distinct()
+                        .map(it ->
+                                CompletableFuture.supplyAsync(
+                                        () -> test(it), Thread::startVirtualThread))
+                        .toList();
+        return attempts.stream().map(CompletableFuture::join).toList();
+    }
+
+    private String test(NodeName target) {
+        List<String> command;
+        try {
+            command = vm.driver().connectionTest(vm.guest(), target);
+        } catch (IOException untestable) {
+            return "untested %s %s".formatted(target, untestable.getMessage());
+        }
+        try {
+            Programs.Result result = programs.run(TIMEOUT, command);
+            if (result.exitCode() == 0) return "reachable " + target;
+            String text = (result.output() + "\n" + result.errors()).strip();
+            return "unreachable %s %s"
+                    .formatted(target, text.substring(text.lastIndexOf('\n') + 1));
+        } catch (ToolException failure) {
+            return "untested %s %s"
+                    .formatted(
+                            target,
+                            failure.reason() == ToolException.Reason.TIMEOUT
+                                    ? "no answer within 3 s"
+                                    : command.getFirst() + " can't be run");
+        }
+    }
+}

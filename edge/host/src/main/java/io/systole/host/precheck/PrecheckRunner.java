@@ -1,0 +1,326 @@
+package io.systole.host.precheck;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.facts.DefectFinder;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.PrecheckPolicy;
+import io.systole.control.migration.PrecheckReport;
+import io.systole.control.migration.PrecheckResult;
+import io.systole.control.report.HostSignals;
+import io.systole.control.report.MissedPrecheck;
+import io.systole.control.report.MissedPrecheck.Reason;
+import io.systole.control.report.TaskStatus;
+import io.systole.control.report.VmFinding;
+import io.systole.control.view.Snapshot;
+import io.systole.control.vm.VmResources;
+import io.systole.host.facts.FactReporter;
+import io.systole.host.protocol.ConfigurationToken;
+import io.systole.host.protocol.RootHelper;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A task of `systoled` that runs the migration prechecks of this host, and publishes a [PrecheckReport]. The VMs' files are also
+/// checked between reports, because the [FactReporter] needs those results more often.
+///
+/// Not thread-safe. A hung mount may block its thread; the host's report is then late.
+public final class PrecheckRunner {
+    /// The pause between two calls of [#update]. A request for new prechecks may wait this long.
+    public static final Duration PAUSE = Duration.ofMillis(500);
+
+    private static final Duration INTERVAL = PrecheckReport.INTERVAL;
+
+    /// The least time between reports when only the VMs or hosts have changed, because every host logs each report.
+    private static final Duration AFTER_A_CHANGE = Duration.ofSeconds(30);
+
+    /// How long to wait for the connection tests. If they take longer, a first report is published without their new results.
+    private static final Duration CONNECTION_WAIT = Duration.ofMillis(300);
+
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+    private static final Path INIT = Path.of("/proc/1/stat");
+
+    /// The index in `/proc/PID/stat`, counted after the name of the process.
+    private static final int START_TIME = 19;
+
+    /// The VMs and target hosts to precheck.
+    ///
+    /// @param guests the VMs that may migrate
+    /// @param files all VMs whose files must be on this host
+    /// @param local those of `guests` that run here
+    /// @param running all VMs that run here
+    private record Subjects(
+            List<Guest> guests,
+            List<Guest> files,
+            List<Guest> local,
+            List<NodeName> targets,
+            Set<String> running) {}
+
+    /// Supplies the findings of this host's other tasks, which are published with the prechecks.
+    @FunctionalInterface
+    public interface FurtherFindings {
+        /// Brings the findings up to date.
+        default void refresh() {}
+
+        List<PrecheckResult> latest();
+    }
+
+    private final NodeName host;
+    private final PacemakerTools tools;
+    private final HelperPrechecks helper;
+    private final FactReporter facts;
+    private final FurtherFindings further;
+    private final ConfigurationToken token = new ConfigurationToken();
+    private final Supplier<Snapshot> cluster;
+    private final TaskStatus status;
+    private final Consumer<String> log;
+
+    private Subjects subjects = new Subjects(List.of(), List.of(), List.of(), List.of(), Set.of());
+    private List<DefectFinder.Vm> vms = List.of();
+    private Subjects reported = subjects;
+    private List<PrecheckResult> reportedFiles = List.of();
+    private List<PrecheckResult> reportedFindings = List.of();
+    private @Nullable Element subjectsCib;
+    private Instant subjectsAt = Instant.EPOCH;
+    private Optional<PrecheckReport> published = Optional.empty();
+    private boolean hasHelperFailed;
+    private List<PrecheckResult> connections = List.of();
+    private Set<String> logged = Set.of();
+
+    public PrecheckRunner(
+            NodeName host,
+            PacemakerTools tools,
+            RootHelper helper,
+            FactReporter facts,
+            FurtherFindings further,
+            Supplier<Snapshot> cluster,
+            TaskStatus status,
+            Consumer<String> log) {
+        this.host = host;
+        this.tools = tools;
+        this.helper = new HelperPrechecks(helper);
+        this.facts = facts;
+        this.further = further;
+        this.cluster = cluster;
+        this.status = status;
+        this.log = log;
+    }
+
+    /// Makes the next update publish again. Call this when Pacemaker has been unreachable, because a restart loses the report.
+    public void forget() {
+        published = Optional.empty();
+    }
+
+    /// Call this periodically while the CIB is up to date.
+    public void update() {
+        Snapshot now = cluster.get();
+        try {
+            if (!CibValues.hasJoined(now.document(), host)) forget();
+            else
+                update(
+                        now,
+                        PrecheckReport.highestRequest(tools.reports(HostSignals.CHECK_REQUEST)));
+        } catch (ToolException | IOException failure) {
+            status.failed(
+                    "The checks before migrations can't be reported (%s)."
+                            .formatted(failure.getMessage()),
+                    "Check `systemctl status pacemaker`.");
+            forget();
+        }
+    }
+
+    private void update(Snapshot now, long request) throws ToolException, IOException {
+        Duration interval = hasHelperFailed ? AFTER_A_CHANGE : INTERVAL;
+        boolean isDue =
+                published
+                                .filter(it ->
+                                        it.request() == request && isWithin(interval, it.at(), now))
+                                .isEmpty()
+                        || !further.latest().equals(reportedFindings);
+        boolean areFilesDue = facts.isCheckDue(now);
+        if (!isDue && !areFilesDue) return;
+        if (now.document() != subjectsCib || !isWithin(INTERVAL, subjectsAt, now)) {
+            vms = DefectFinder.Vm.all(now, host);
+            subjects = subjects(now);
+            subjectsCib = now.document();
+            subjectsAt = now.now();
+        }
+        boolean isRecent =
+                published.filter(it -> isWithin(AFTER_A_CHANGE, it.at(), now)).isPresent();
+        if (isDue || (!isRecent && !subjects.equals(reported))) check(now, request);
+        else {
+            List<PrecheckResult> files = files(now);
+            if (subjects.equals(reported) && !files.equals(reportedFiles)) check(now, request);
+        }
+    }
+
+    private void check(Snapshot now, long request) throws ToolException, IOException {
+        var tests = testConnections();
+        further.refresh();
+        reportedFindings = further.latest();
+        List<PrecheckResult> files = files(now);
+        reported = subjects;
+        reportedFiles = files;
+        tests.copy()
+                .completeOnTimeout(List.of(), CONNECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        if (!tests.isDone()) publish(now, request, files, pendingConnections());
+        connections = tests.join();
+        logMissed(publish(now, request, files, connections));
+        if (!hasHelperFailed) status.succeeded();
+    }
+
+    private PrecheckReport publish(
+            Snapshot now, long request, List<PrecheckResult> files, List<PrecheckResult> tested)
+            throws ToolException, IOException {
+        var results = new ArrayList<>(files);
+        results.addAll(tested);
+        results.addAll(reportedFindings);
+        var report = new PrecheckReport(now.now(), request, boot(), results);
+        tools.publish(PrecheckReport.TYPE, report);
+        if (published.isEmpty() && tools.reports(HostSignals.ENDED).containsKey(host))
+            tools.withdraw(HostSignals.ENDED);
+        published = Optional.of(report);
+        return PrecheckReport.parse(report.format()).orElse(report);
+    }
+
+    /// Logs each cause of a missed precheck once while it lasts. The task's status logs a failure of the helper.
+    private void logMissed(PrecheckReport report) {
+        if (hasHelperFailed) return;
+        Set<String> before = logged;
+        logged = new HashSet<>();
+        for (MissedPrecheck missed : PrecheckPolicy.missed(host, report.results())) {
+            String cause = missed.reason() + " " + missed.target() + " " + missed.detail();
+            logged.add(cause);
+            if (missed.reason() != Reason.NOT_READY && !before.contains(cause))
+                MissedPrecheck.warnings(List.of(missed))
+                        .forEach(it -> log.accept(it.sentence() + " " + it.advice()));
+        }
+    }
+
+    /// Returns an id of this boot. A container shares the kernel's boot id, so the start of process 1 is added, in clock ticks.
+    private static String boot() throws IOException {
+        String kernel = Files.readString(BOOT_ID).strip();
+        if (!Files.isReadable(INIT)) return kernel;
+        String stat = Files.readString(INIT);
+        return kernel + "+" + stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[START_TIME];
+    }
+
+    private static boolean isWithin(Duration time, Instant since, Snapshot now) {
+        return Duration.between(since, now.now()).abs().compareTo(time) < 0;
+    }
+
+    private Subjects subjects(Snapshot now) {
+        List<Guest> guests = PrecheckPolicy.guests(now, host);
+        List<Guest> all = vms.stream().map(DefectFinder.Vm::guest).toList();
+        return new Subjects(
+                guests,
+                PrecheckPolicy.checkable(all, now, host),
+                PrecheckPolicy.local(guests, now, host),
+                now.clusterNodes().stream()
+                        .filter(it -> !it.equals(host) && CibValues.isOnline(now.document(), it))
+                        .toList(),
+                PrecheckPolicy.local(all, now, host).stream()
+                        .map(Guest::resource)
+                        .collect(Collectors.toSet()));
+    }
+
+    private CompletableFuture<List<PrecheckResult>> testConnections() {
+        List<NodeName> targets = subjects.targets();
+        var all = CompletableFuture.completedFuture(List.<PrecheckResult>of());
+        for (List<Guest> alike : HelperPrechecks.byConnection(subjects.local()))
+            all =
+                    all.thenCombine(
+                            CompletableFuture.supplyAsync(
+                                    () -> helper.connections(alike, targets),
+                                    Thread::startVirtualThread),
+                            (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
+        return all;
+    }
+
+    /// Returns a pending result for each target, with the failures of the previous connection tests.
+    private List<PrecheckResult> pendingConnections() {
+        var results = new ArrayList<>(connections);
+        results.removeIf(PrecheckResult.Unchecked.class::isInstance);
+        for (NodeName target : subjects.targets())
+            results.add(
+                    new PrecheckResult.Unchecked(
+                            PrecheckResult.Unchecked.ALL,
+                            Reason.CONNECTION_PENDING,
+                            Optional.of(target),
+                            ""));
+        return results;
+    }
+
+    /// Checks the files. The host facts are published first, so that the scheduler has them before a command that has requested
+    /// the prechecks sees the report.
+    private List<PrecheckResult> files(Snapshot now) throws ToolException {
+        var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
+        if (!vms.isEmpty())
+            tools.reports(PrecheckReport.TYPE)
+                    .forEach((other, it) -> results.put(other, it.results()));
+        results.put(host, checkFiles(now));
+        if (facts.checked(now, vms, results)) {
+            results.put(host, checkFiles(now));
+            facts.checked(cluster.get(), vms, results);
+        }
+        var notes = DefinitionNotes.all(now.document());
+        var own = new ArrayList<>(results.getOrDefault(host, List.of()));
+
+        for (Guest vm : subjects.files())
+            if (subjects.running().contains(vm.resource())
+                    && notes.getOrDefault(vm.resource(), DefinitionNotes.NONE).version().isEmpty()
+                    && VmResources.whyNotManageable(vm).isEmpty())
+                own.add(new PrecheckResult.Found(vm.resource(), VmFinding.Kind.UNMANAGED, ""));
+        return own;
+    }
+
+    private List<PrecheckResult> checkFiles(Snapshot before) {
+        List<Guest> ready = subjects.files();
+        var results = new ArrayList<PrecheckResult>();
+        try {
+            results.addAll(helper.files(ready, subjects.running(), token.of(before.document())));
+            hasHelperFailed = false;
+        } catch (IOException failure) {
+            hasHelperFailed = true;
+            status.failed(
+                    "The checks before migrations can't run (%s).".formatted(failure.getMessage()),
+                    "Check `systemctl status %s`.".formatted(RootHelper.SOCKET));
+            String cause = "the root helper has failed (%s)".formatted(failure.getMessage());
+            for (Guest guest : ready)
+                results.add(PrecheckResult.Unchecked.of(guest.resource(), Reason.FILES, cause));
+        }
+        // The storage may have been stopped meanwhile.
+        Snapshot after = cluster.get();
+        if (after.document() != before.document()
+                && results.stream().anyMatch(PrecheckResult.Lacks.class::isInstance))
+            ready = PrecheckPolicy.checkable(ready, after, host);
+        Set<String> checked = ready.stream().map(Guest::resource).collect(Collectors.toSet());
+        results.removeIf(
+                it -> !checked.contains(it.resource()) && !it.resource().equals(VmFinding.ALL));
+        for (Guest guest : subjects.guests())
+            if (!checked.contains(guest.resource()))
+                results.add(PrecheckResult.Unchecked.of(guest.resource(), Reason.NOT_READY, ""));
+        return results;
+    }
+}

@@ -1,0 +1,232 @@
+package io.systole.host.protocol;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
+import io.systole.cib.status.DefinitionVersion;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A request of `systoled` to the root helper. These are all that the helper does for a user other than root.
+///
+/// A request is one line of words. It names only VMs and hosts: the helper reads their files and parameters from the CIB itself.
+public sealed interface HelperRequest {
+
+    /// Returns the line to send.
+    String format();
+
+    /// A request with a [ConfigurationToken], which shows whether the helper's copy of the configuration is current.
+    sealed interface WithToken extends HelperRequest {
+        String token();
+    }
+
+    /// A request that reads or writes the VMs' files. Each kind runs only once at a time, so that threads don't pile up on a
+    /// hung mount.
+    sealed interface AboutFiles extends WithToken {}
+
+    /// Runs the prechecks of the VMs' files, and installs or removes libvirt's hook. The answer has `PrecheckResult`s.
+    ///
+    /// @param running those of the VMs that run on this host
+    record Check(String token, List<String> vms, Set<String> running) implements AboutFiles {
+        @Override
+        public String format() {
+            return line(
+                    "check " + token, vms.stream().map(it -> running.contains(it) ? "+" + it : it));
+        }
+    }
+
+    /// Compares the running guests with their definitions, and saves their state files. The answer is in [GuestReportFormat].
+    record Guests(String token, List<String> vms) implements AboutFiles {
+        @Override
+        public String format() {
+            return line("guests " + token, vms.stream());
+        }
+    }
+
+    /// Compares this host's copies of definitions with these versions. The answer has `CopyReport`s.
+    record Copies(String token, Map<String, DefinitionVersion> versions) implements AboutFiles {
+        @Override
+        public String format() {
+            return line("copies " + token, words(versions));
+        }
+    }
+
+    /// Like [Copies], but first fetches the versions from these hosts.
+    record Fetch(String token, List<String> hosts, Map<String, DefinitionVersion> versions)
+            implements AboutFiles {
+        @Override
+        public String format() {
+            return line("fetch " + token + " " + word(hosts), words(versions));
+        }
+    }
+
+    /// Writes the next version of a definition, with the images that the guest uses for these devices, here and on these hosts.
+    /// The answer has the version, then the hosts that lack it.
+    record Follow(
+            String token,
+            List<String> hosts,
+            String vm,
+            DefinitionVersion current,
+            List<String> devices)
+            implements AboutFiles {
+        @Override
+        public String format() {
+            return line(
+                    "follow " + token + " " + word(hosts),
+                    Stream.concat(words(Map.of(vm, current)), devices.stream()));
+        }
+    }
+
+    /// Lists the domains of the hypervisors that the cluster's VMs use. The answer has [ListedDomain]s.
+    record Domains(String token) implements WithToken {
+        @Override
+        public String format() {
+            return "domains " + token;
+        }
+    }
+
+    /// Reads the guests' counters. The answer is a [HypervisorLoad].
+    record Load(String token) implements WithToken {
+        @Override
+        public String format() {
+            return "load " + token;
+        }
+    }
+
+    /// Tries the connections over which the agent would migrate the VM. The answer has a line
+    /// `reachable|unreachable|untested HOST REASON` for each host.
+    record Connect(String vm, List<String> hosts) implements HelperRequest {
+        @Override
+        public String format() {
+            return line("connect " + vm, hosts.stream());
+        }
+    }
+
+    /// Asks for the state of the VM's outgoing migration. The answer is in [JobFormat].
+    record Progress(String vm) implements HelperRequest {
+        @Override
+        public String format() {
+            return "progress " + vm;
+        }
+    }
+
+    /// Asks how long the VM was paused when it arrived here. The answer has the milliseconds, if they are known.
+    record LastPause(String vm) implements HelperRequest {
+        @Override
+        public String format() {
+            return "last-pause " + vm;
+        }
+    }
+
+    /// Lets the VM's outgoing migration end with a pause of this length.
+    record AllowPause(String vm, Duration pause) implements HelperRequest {
+        @Override
+        public String format() {
+            return "pause " + vm + " " + pause.toMillis();
+        }
+    }
+
+    /// Aborts the VM's outgoing migration.
+    record Abort(String vm) implements HelperRequest {
+        @Override
+        public String format() {
+            return "abort " + vm;
+        }
+    }
+
+    /// Destroys a domain that a failed migration of `xl` has left. The id counts, because a retry may have given the name to
+    /// another domain.
+    record RemoveLeftover(int id, String name) implements HelperRequest {
+        @Override
+        public String format() {
+            return "destroy " + id + " " + name;
+        }
+    }
+
+    /// @throws IOException if the line is no request
+    static HelperRequest parse(String line) throws IOException {
+        var words = new ArrayDeque<>(List.of(line.strip().split(" +")));
+        String verb = words.remove();
+        try {
+            return switch (verb) {
+                case "check" ->
+                        new Check(
+                                words.remove(),
+                                words.stream().map(it -> it.replace("+", "")).toList(),
+                                words.stream()
+                                        .filter(it -> it.startsWith("+"))
+                                        .map(it -> it.substring(1))
+                                        .collect(toSet()));
+                case "guests" -> new Guests(words.remove(), List.copyOf(words));
+                case "copies" -> new Copies(words.remove(), versions(words));
+                case "fetch" ->
+                        new Fetch(
+                                words.remove(),
+                                List.of(words.remove().split(",")),
+                                versions(words));
+                case "follow" -> follow(words);
+                case "domains" -> new Domains(words.remove());
+                case "load" -> new Load(words.remove());
+                case "connect" -> new Connect(words.remove(), List.copyOf(words));
+                case "progress" -> new Progress(words.remove());
+                case "last-pause" -> new LastPause(words.remove());
+                case "pause" ->
+                        new AllowPause(
+                                words.remove(), Duration.ofMillis(number(String.join(" ", words))));
+                case "abort" -> new Abort(words.remove());
+                case "destroy" -> new RemoveLeftover(number(words.remove()), words.remove());
+                default ->
+                        throw new IOException(
+                                "'%s' is not a request of the root helper".formatted(verb));
+            };
+        } catch (NoSuchElementException incomplete) {
+            throw new IOException("the request '%s' is incomplete".formatted(verb), incomplete);
+        }
+    }
+
+    private static Follow follow(Deque<String> words) {
+        String token = words.remove();
+        List<String> hosts = List.of(words.remove().split(","));
+        var vm = versions(List.of(words.remove())).entrySet().iterator().next();
+        return new Follow(token, hosts, vm.getKey(), vm.getValue(), List.copyOf(words));
+    }
+
+    private static int number(String word) throws IOException {
+        if (!word.matches("\\d{1,9}"))
+            throw new IOException("'%s' is not a number".formatted(word));
+        return Integer.parseInt(word);
+    }
+
+    /// Returns the hosts as one word, even if there are none.
+    private static String word(List<String> hosts) {
+        return String.join(",", hosts) + ",";
+    }
+
+    private static String line(String start, Stream<String> words) {
+        return start + words.map(it -> " " + it).collect(joining());
+    }
+
+    /// Returns a word `VM:NUMBER:DIGEST` for each version.
+    private static Stream<String> words(Map<String, DefinitionVersion> versions) {
+        return versions.entrySet().stream()
+                .map(it -> it.getKey() + ":" + it.getValue().format().replace(' ', ':'));
+    }
+
+    private static Map<String, DefinitionVersion> versions(Collection<String> words) {
+        var versions = new LinkedHashMap<String, DefinitionVersion>();
+        for (String word : words) {
+            String[] parts = (word.replace(':', ' ') + " ").split(" ", 2);
+            DefinitionVersion.parse(parts[1].strip()).ifPresent(it -> versions.put(parts[0], it));
+        }
+        return versions;
+    }
+}

@@ -1,0 +1,52 @@
+package io.systole.host.protocol;
+
+import io.systole.control.xen.XenDomain;
+import io.systole.control.xen.XenDomain.State;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// A domain that exists on this host, as the root helper lists it.
+///
+/// @param resource the VM to which it belongs; empty if it is not the cluster's
+/// @param id       the id by which `xl` knows it; empty under libvirt
+/// @param isSent   whether an `xl` of this host is migrating or saving it
+public record ListedDomain(
+        String name, State state, Optional<String> resource, OptionalInt id, boolean isSent) {
+
+    /// Asks the helper for all domains.
+    public static List<ListedDomain> all(RootHelper helper, String token) throws IOException {
+        return helper.run(new HelperRequest.Domains(token)).stream()
+                .map(ListedDomain::parse)
+                .toList();
+    }
+
+    /// Returns empty unless `xl` manages the domain.
+    public Optional<XenDomain> asXenDomain() {
+        return id.stream().mapToObj(it -> new XenDomain(name, it, state, isSent)).findFirst();
+    }
+
+    /// The name comes last, because it may have spaces.
+    public String format() {
+        return String.join(
+                " ",
+                state.name(),
+                resource.orElse(""),
+                id.isPresent() ? Integer.toString(id.getAsInt()) : "",
+                Boolean.toString(isSent),
+                name);
+    }
+
+    private static ListedDomain parse(String line) {
+        String[] words = line.split(" ", 5);
+        return new ListedDomain(
+                words[4],
+                State.valueOf(words[0]),
+                Optional.of(words[1]).filter(it -> !it.isEmpty()),
+                words[2].isEmpty()
+                        ? OptionalInt.empty()
+                        : OptionalInt.of(Integer.parseInt(words[2])),
+                Boolean.parseBoolean(words[3]));
+    }
+}
