@@ -1,5 +1,7 @@
 package io.systole.simulated;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -385,9 +387,9 @@ class SupervisedMigrationTest {
         cluster = cluster(DOCUMENT.replace("VirtualDomain", "Xen"), true);
         firstAttempts.add(new Fault.Busy(Duration.ofSeconds(5)));
         migrate();
-        while (cluster.migrations().get("big").left().isPresent()) pass(1);
+        while (requireNonNull(cluster.migrations().get("big")).left().isPresent()) pass(1);
         pass(5);
-        var progress = cluster.migrations().get("big");
+        var progress = requireNonNull(cluster.migrations().get("big"));
         assertEquals(0.99, progress.share());
         assertTrue(progress.rate().isPresent() && progress.round().isEmpty(), progress::toString);
         assertArrivesIn(1);
@@ -403,7 +405,7 @@ class SupervisedMigrationTest {
                 cluster.document(),
                 MigrationRule.begin(cluster.document(), "big", N2, cluster.now()));
         pass(5);
-        long usual = cluster.migrations().get("big").left().orElseThrow() + 5;
+        long usual = requireNonNull(cluster.migrations().get("big")).left().orElseThrow() + 5;
         attempts.clear();
         cluster = cluster(DOCUMENT.replace("VirtualDomain", "Xen"), true);
         firstAttempts.add(new Fault.Slow(Duration.ofSeconds(1195 - usual)));
