@@ -6,18 +6,7 @@ set -euo pipefail
 image=$1 name=$2 address=$3 core=$4 tree=$1/tree
 shift 4
 
-# The host's network card becomes a switch, to which the host and the machine are connected.
-own=$(ip -brief -4 address show eth0 | awk '{ print $3 }')
-ip link add inner up type bridge forward_delay 0
-ip address flush eth0
-ip link set eth0 master inner
-ip address add "$own" dev inner
-ip tuntap add machine mode tap
-ip link set machine master inner up
-
 mkdir -p "/shared/serial/$name"
-mount --rbind /dev "$tree/dev"
-mount --bind /proc "$tree/proc"
 mount --bind /shared "$tree/shared"
 mount --bind "$image" "$tree/mnt"
 

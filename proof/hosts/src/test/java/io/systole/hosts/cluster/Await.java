@@ -17,10 +17,16 @@ public final class Await {
 
     /// For a condition that is costly to check.
     public static void until(String what, Duration interval, BooleanSupplier condition) {
-        Instant end = Instant.now().plus(LIMIT);
+        until(what, interval, LIMIT, condition);
+    }
+
+    /// For hosts that are far slower than real ones.
+    public static void until(
+            String what, Duration interval, Duration limit, BooleanSupplier condition) {
+        Instant end = Instant.now().plus(limit);
         while (!condition.getAsBoolean()) {
             if (Instant.now().isAfter(end)) {
-                throw new AssertionError("not within %d s: %s".formatted(LIMIT.toSeconds(), what));
+                throw new AssertionError("not within %d s: %s".formatted(limit.toSeconds(), what));
             }
             pause(interval);
         }

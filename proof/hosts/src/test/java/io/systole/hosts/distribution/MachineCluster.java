@@ -70,7 +70,7 @@ final class MachineCluster implements AutoCloseable {
     private void boot() throws IOException {
         for (Host host : hardware.all()) {
             int core = host.name().equals(SERVER) ? 0 : NEXT_CORE.getAndIncrement();
-            machines.add(Machine.switchOn(host, core));
+            machines.add(Machine.switchOn(host, Machine.Image.USER_MODE_LINUX, core));
         }
         String names =
                 machines.stream().map(it -> it.address() + " " + it + "\n").collect(joining());
@@ -182,7 +182,7 @@ final class MachineCluster implements AutoCloseable {
         sideBySide(hosts(), step);
     }
 
-    private static void sideBySide(List<Machine> machines, Consumer<Machine> step) {
+    static <T> void sideBySide(List<T> machines, Consumer<T> step) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             machines.stream()
                     .map(it -> CompletableFuture.runAsync(() -> step.accept(it), threads))

@@ -8,7 +8,6 @@ import io.systole.hosts.machine.Hosts;
 import io.systole.hosts.machine.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -19,7 +18,7 @@ import org.opentest4j.TestAbortedException;
 final class RealMachines implements ExecutionCondition {
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        if (!Files.exists(Machine.IMAGE.resolve("made-by")))
+        if (!Machine.Image.USER_MODE_LINUX.isMade())
             return disabled("machines need an image: run .ci/run machines as root");
         if (!Hosts.tree().equals(Path.of("/")))
             return disabled("machines have Debian 13 anyway: run this test without on-debian-13");

@@ -5,42 +5,66 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Debian 13 with its own kernel, in User-mode Linux: systemd, AppArmor, and libvirt and sshd as the distribution configures them.
+/// Debian with its own kernel: systemd, and libvirt and sshd as the distribution configures them.
 ///
-/// A [Host] is its hardware. So it has that host's network and `/shared`, and ends with it.
+/// A [Host] is its hardware. So it has that host's network, and ends with it.
 public final class Machine {
-    /// Where `make-machine-image` puts the image.
-    public static final Path IMAGE = Path.of("/var/cache/systole-tests/machine");
+    /// What a machine boots.
+    public enum Image {
+        /// Debian 13 with AppArmor in User-mode Linux, from `make-machine-image`. It has the host's `/shared`.
+        USER_MODE_LINUX("machine", "machine.sh"),
+        /// Debian 12 as the dom0 of Xen in QEMU, from `make-xen-image`.
+        XEN("xen", "xen-machine.sh");
+
+        private final String folder;
+        private final String bootScript;
+
+        Image(String name, String bootScript) {
+            this.folder = "/var/cache/systole-tests/" + name;
+            this.bootScript = bootScript;
+        }
+
+        public boolean isMade() {
+            return Files.exists(Path.of(folder, "made-by"));
+        }
+
+        /// The image's files. What a host changes there stays on its own disk.
+        public String tree() {
+            return folder + "/tree";
+        }
+    }
 
     private static final String SSH =
-            "chroot %s/tree ssh -o BatchMode=yes -o ConnectTimeout=60 -o ControlMaster=auto -o ControlPersist=yes -S /srv/ssh"
-                    .formatted(IMAGE);
+            "ssh -o BatchMode=yes -o ConnectTimeout=60 -o ControlMaster=auto -o ControlPersist=yes -S /srv/ssh";
 
     private final Host hardware;
+    private final Image image;
     private final Process kernel;
 
-    private Machine(Host hardware, Process kernel) {
+    private Machine(Host hardware, Image image, Process kernel) {
         this.hardware = hardware;
+        this.image = image;
         this.kernel = kernel;
     }
 
     /// Returns at once. The machine answers when it has booted.
     ///
-    /// @param core any number; machines with consecutive ones run on different cores
-    public static Machine switchOn(Host hardware, int core) throws IOException {
+    /// @param core any number; in User-mode Linux, machines with consecutive ones run on different cores
+    public static Machine switchOn(Host hardware, Image image, int core) throws IOException {
         Process kernel =
                 hardware.start(
                         "bash",
                         "-c",
-                        Hosts.script("machine.sh"),
+                        Hosts.script("connect-machine.sh") + Hosts.script(image.bootScript),
                         "machine",
-                        IMAGE.toString(),
+                        image.folder,
                         hardware.name(),
                         addressOn(hardware),
                         String.valueOf(core % Runtime.getRuntime().availableProcessors()));
-        return new Machine(hardware, kernel);
+        return new Machine(hardware, image, kernel);
     }
 
     private static String addressOn(Host hardware) {
@@ -101,7 +125,8 @@ public final class Machine {
                     hardware.start(
                             "sh",
                             "-c",
-                            "exec timeout 15m %s %s \"$0\"".formatted(SSH, address()),
+                            "exec timeout 15m chroot %s %s %s \"$0\""
+                                    .formatted(image.tree(), SSH, address()),
                             "export COLUMNS=1000; " + lines);
             try (OutputStream in = ssh.getOutputStream()) {
                 in.write(input);
