@@ -1,5 +1,6 @@
 package io.systole.hosts;
 
+import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -88,6 +89,44 @@ class EverydayCommandsIT {
         type("migrate vm1 " + home, 0, "vm1 runs on " + home);
         assertEquals(List.of(), watch.interruptions());
         nothingIsLeftBehind();
+    }
+
+    /// Pacemaker's rules restart a half-migrated guest if a change makes them choose another host.
+    @Test
+    void underThePolicyPacemakerACommandWaitsForAMigrationThatItWouldBreak() {
+        Host home = cluster.host(cluster.where("vm2"));
+        Host other = cluster.host(home.toString().equals("xen1") ? "xen2" : "xen1");
+        String policy = "crm_attribute --name scheduling-policy --update ";
+        home.run(policy + "pacemaker");
+        try {
+            cluster.untilIdle();
+            var watch = cluster.watch();
+            cluster.nextTime(
+                    "migrate_to",
+                    "vm2",
+                    "until [ -e /shared/go ]; do sleep 0.2; done; \"$agent\" migrate_to");
+            cluster.move("vm2", other);
+            until("vm2 is migrating", () -> watch.isUnderWay("migrate_to", "vm2"));
+            type("pin vm2 " + home + " --plan", 10, "no outage");
+            type("pin vm2 " + home + " --no-wait", 12, "");
+            home.run("(sleep 5; touch /shared/go) >/dev/null 2>&1 &");
+            type("pin vm2 " + home, 0, "vm2 is pinned to " + home);
+            cluster.untilIdle();
+            assertEquals(List.of(), watch.interruptions());
+
+            // The same change by Pacemaker's tools shows that the wait is needed.
+            cluster.nextTime("migrate_to", "vm2", "sleep 3; \"$agent\" migrate_to");
+            var unguarded = cluster.watch();
+            cluster.move("vm2", other);
+            until("vm2 is migrating", () -> unguarded.isUnderWay("migrate_to", "vm2"));
+            cluster.move("vm2", home);
+            cluster.untilIdle();
+            assertEquals(1, unguarded.operations("start", "vm2").size());
+        } finally {
+            home.run("touch /shared/go; " + policy + "continuity");
+            cluster.clearConstraints();
+            cluster.untilIdle();
+        }
     }
 
     @Test

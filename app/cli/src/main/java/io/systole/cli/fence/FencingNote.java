@@ -1,5 +1,8 @@
 package io.systole.cli.fence;
 
+import java.util.function.UnaryOperator;
+import io.systole.cib.document.Element;
+import io.systole.control.ClusterReply;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.control.edit.Drain;
@@ -20,7 +23,7 @@ final class FencingNote implements AutoCloseable {
         this.host = host;
         isNoted = reason.isPresent();
         if (reason.isEmpty()) return;
-        cluster.change(document -> Drain.withReason(document, host, reason.get()))
+        change(document -> Drain.withReason(document, host, reason.get()))
                 .ifRefused(refusal -> {
                     throw new Failure(
                             ExitCodes.FAILED,
@@ -28,9 +31,15 @@ final class FencingNote implements AutoCloseable {
                 });
     }
 
+    /// A fencing does not wait for migrations.
+    private ClusterReply change(UnaryOperator<Element> note) {
+        Element document = cluster.document();
+        return cluster.changeAtOnce(document, note.apply(document));
+    }
+
     @Override
     public void close() {
         if (isNoted && !Drain.isOn(cluster.document(), host))
-            cluster.change(document -> Drain.withoutReason(document, host));
+            change(document -> Drain.withoutReason(document, host));
     }
 }

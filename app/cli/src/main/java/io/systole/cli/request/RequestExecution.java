@@ -1,5 +1,7 @@
 package io.systole.cli.request;
 
+import io.systole.control.view.ClusterView;
+import java.util.function.Function;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
@@ -40,6 +42,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
     private final PrintWriter out;
     private final ProgressWatcher watcher;
     private Steps steps = new Steps() {};
+    private Optional<Instant> requestDeadline = Optional.empty();
     private String shown = "";
     private List<String> agreed = List.of();
     private List<ChangePlan.OverriddenPin> overridden = List.of();
@@ -53,6 +56,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         this.answer = command.out();
         this.out = options.format.isData() ? command.err() : command.out();
         this.watcher = new ProgressWatcher(cluster, this::print);
+        cluster.setPatience(this::awaitMigrations);
     }
 
     /// Hooks for work that a command does outside the CIB. They don't run with `--plan`, or without consent.
@@ -72,6 +76,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
     public int run(Request request) throws InterruptedException {
         if (options.plan.isGiven()) return showPlan(request);
         Instant deadline = options.deadline(cluster.now());
+        requestDeadline = Optional.of(deadline);
         watcher.scope().add(request, cluster.document());
         Optional<String> objection = request.objection(cluster.document(), isForced());
         objection.ifPresent(this::print);
@@ -115,6 +120,16 @@ public final class RequestExecution implements RequestSubmission.Requester {
         try (var _ = new InterruptMessage("Nothing has been changed.")) {
             return !(watcher.until(request::ready, deadline) instanceof Progress.UnderWay);
         }
+    }
+
+    private boolean awaitMigrations(Function<ClusterView, Progress> goal) throws InterruptedException {
+        if (options.noWait.isGiven()) return false;
+        Instant deadline = requestDeadline.orElseGet(() -> options.deadline(cluster.now()));
+        try (var _ = new InterruptMessage("The change has not been made.")) {
+            if (watcher.until(goal, deadline) instanceof Progress.UnderWay)
+                throw new Failure(Failure.TIMEOUT, "Timed out. The change has not been made; repeat the command after `systole wait`.");
+        }
+        return true;
     }
 
     // ---- The change.

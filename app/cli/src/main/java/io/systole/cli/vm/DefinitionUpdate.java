@@ -148,7 +148,8 @@ final class DefinitionUpdate {
         takeover.finish(REPEAT);
     }
 
-    /// Records the new versions and outdated disks in the CIB, and retries if the change is refused.
+    /// Records the new versions and outdated disks in the CIB, and retries if the change is refused. The files are written
+    /// already, so this does not wait for migrations.
     private void recordInCib() {
         for (int attempt = 1; ; attempt++) {
             Element document = hosts.cluster.document();
@@ -160,7 +161,7 @@ final class DefinitionUpdate {
                     changed = it.getValue().apply(present).in(changed, it.getKey());
             }
             if (changed == document) return;
-            if (!(hosts.cluster.change(document, changed)
+            if (!(hosts.cluster.changeAtOnce(document, changed)
                     instanceof ClusterReply.Refused(var reason))) return;
             if (attempt == ATTEMPTS)
                 throw new Failure(

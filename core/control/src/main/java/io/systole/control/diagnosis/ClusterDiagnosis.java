@@ -61,7 +61,7 @@ public final class ClusterDiagnosis {
         return status.hosts().size() * status.vms().size() <= MAX_AUDIT_SIZE
                 ? Optional.of(
                         Audit.of(
-                                snapshot.afterDiskJobs().cib(),
+                                snapshot.afterRunningWork().cib(),
                                 snapshot.policy(),
                                 snapshot.now(),
                                 workers))

@@ -1,5 +1,9 @@
 package io.systole.control.execution;
 
+import java.util.IdentityHashMap;
+import io.systole.control.request.Progress;
+import io.systole.control.view.UnfinishedMigrations.Danger;
+import io.systole.control.view.UnfinishedMigrations;
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterReply;
@@ -28,6 +32,12 @@ public final class OperatedCluster {
     /// Something that has happened, as a sentence.
     public record Event(Instant at, String sentence, Optional<ClusterEvent> source) {}
 
+    /// Decides how long a change waits for a migration that it would break.
+    public interface Patience {
+        /// Waits until the goal is reached, and returns false if it gives up before that.
+        boolean await(Function<ClusterView, Progress> goal) throws InterruptedException;
+    }
+
     /// The age up to which a view is reused even if the scheduler's next decision is due. In a large cluster a decision may take
     /// seconds.
     private static final Duration LONGEST_VIEW = Duration.ofSeconds(10);
@@ -38,6 +48,7 @@ public final class OperatedCluster {
     private final Optional<String> user;
     private final List<Event> events = new ArrayList<>();
 
+    private Patience patience = _ -> false;
     private Optional<ClusterView> view = Optional.empty();
     private Optional<ClusterStatus> knownStatus = Optional.empty();
 
@@ -160,7 +171,47 @@ public final class OperatedCluster {
         return change(document, request.apply(document));
     }
 
+    /// Writes the configuration of `changed`, once that breaks no migration. Refuses it if the [Patience] ends before that.
     public ClusterReply change(Element basis, Element changed) {
+        if (CibValues.hasSameConfiguration(basis, changed)) return changeAtOnce(basis, changed);
+        Optional<Danger> danger = danger(changed);
+        try {
+            if (danger.isPresent() && !awaitMigrations(changed))
+                return new ClusterReply.Refused(danger.get().refusal());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new ClusterReply.Refused("the command was interrupted");
+        }
+        return changeAtOnce(basis, changed);
+    }
+
+    /// Lets changes wait for migrations. Without this they are refused instead.
+    public void setPatience(Patience newPatience) {
+        patience = newPatience;
+    }
+
+    /// Returns the harm that writing this configuration now would do to a running migration. A clean-up aborts the transition,
+    /// too: for that, pass the present CIB.
+    public Optional<Danger> danger(Element changed) {
+        return new UnfinishedMigrations(snapshot()).endangers(changed);
+    }
+
+    /// Waits until there is no [#danger], and returns whether that is so.
+    boolean awaitMigrations(Element changed) throws InterruptedException {
+        var known = new IdentityHashMap<Element, Progress>();
+        return patience.await(now -> {
+            // Simulating takes several plans, so do it once for each CIB.
+            known.keySet().removeIf(it -> it != now.document());
+            return known.computeIfAbsent(now.document(), _ ->
+                    new UnfinishedMigrations(now.snapshot())
+                            .endangers(changed)
+                            .<Progress>map(it -> new Progress.UnderWay("Waiting, because " + it.cause() + "."))
+                            .orElseGet(() -> new Progress.Done("")));
+        });
+    }
+
+    /// Writes the configuration even if that breaks a migration. This is for what can't wait, such as a fencing.
+    public ClusterReply changeAtOnce(Element basis, Element changed) {
         return user.map(it -> cluster.change(basis, changed, it))
                 .orElseGet(() -> cluster.change(basis, changed));
     }
@@ -184,7 +235,7 @@ public final class OperatedCluster {
     public boolean followUp() {
         ClusterView now = view();
         return PendingChanges.due(now)
-                .map(changed -> change(now.document(), changed).isAccepted())
+                .map(changed -> changeAtOnce(now.document(), changed).isAccepted())
                 .orElse(false);
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.control.execution;
 
+import io.systole.control.view.UnfinishedMigrations.Danger;
 import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.execution.RequestSubmission.Rejection.Kind;
@@ -61,9 +62,20 @@ public final class RequestSubmission {
             if (checked.refusal().isPresent())
                 return checked.refusal().map(it -> new Rejection(Kind.HOPELESS, it));
             ChangePlan plan = checked.plan();
+            // Wait before the requester prepares anything, and then plan again: the migration may fail.
+            var danger = request.isUrgent() ? Optional.<Danger>empty() : cluster.danger(plan.changed());
+            if (danger.isPresent()) {
+                if (!cluster.awaitMigrations(plan.changed()))
+                    return danger.map(it -> new Rejection(Kind.HOPELESS, it.refusal() + "."));
+                attempt--;
+                continue;
+            }
             if (requester.getConsent(plan, plan.needingConsent(request))) continue;
-            if (!(cluster.change(now.document(), plan.changed())
-                    instanceof ClusterReply.Refused(var cause))) return Optional.empty();
+            ClusterReply reply =
+                    request.isUrgent()
+                            ? cluster.changeAtOnce(now.document(), plan.changed())
+                            : cluster.change(now.document(), plan.changed());
+            if (!(reply instanceof ClusterReply.Refused(var cause))) return Optional.empty();
             if (CibValues.hasSameConfiguration(now.document(), cluster.document()))
                 return Optional.of(
                         new Rejection(Kind.REFUSED_BY_CLUSTER, "The cluster refused it: " + cause));

@@ -44,7 +44,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     /// Plans a new run.
     public static RunPlan of(Snapshot cluster, List<NodeName> hosts, boolean isForced) {
         var turns = new ArrayList<Turn>();
-        Snapshot state = cluster.afterDiskJobs();
+        Snapshot state = cluster.afterRunningWork();
         for (NodeName host : hosts) {
             if (!turns.isEmpty()) state = after(turns.getLast().refill(), turns.getLast().host());
             ChangePlan drain =
@@ -61,7 +61,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         current.ifPresent(hosts::remove);
         boolean isForced = RunOptions.isForced(cluster.document());
         if (hosts.isEmpty()) return new RunPlan(List.of(), isForced);
-        if (current.isEmpty()) return of(cluster.afterDiskJobs().atRest(), hosts, isForced);
+        if (current.isEmpty()) return of(cluster.afterRunningWork().atRest(), hosts, isForced);
         NodeName host = current.get();
         Snapshot back =
                 CibValues.isOnline(cluster.document(), host) ? cluster : cluster.withJoined(host);
@@ -70,7 +70,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
 
     private static ChangePlan refill(Snapshot draining, NodeName host) {
         return ChangePlan.of(
-                draining.afterDiskJobs().atRest(), new UndrainHosts(List.of(host), false));
+                draining.afterRunningWork().atRest(), new UndrainHosts(List.of(host), false));
     }
 
     private static Snapshot after(ChangePlan refill, NodeName host) {

@@ -103,7 +103,7 @@ final class WhatIfPlanner {
 
     PlanReport make() {
         var possible = new WhatIf(accepted, whatIf.lost(), whatIf.failedMigrations());
-        Snapshot cluster = possible.in(before).afterDiskJobs();
+        Snapshot cluster = possible.in(before).afterRunningWork();
         boolean isChange = !CibValues.hasSameConfiguration(before.document(), cluster.document());
         Schedule schedule = cluster.schedule();
         var first = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
@@ -247,7 +247,7 @@ final class WhatIfPlanner {
         return stopped.isEmpty()
                 ? AdvisedImpact.of(
                         impact,
-                        () -> Advisor.of(before.afterDiskJobs().schedule()).forWhatIf(schedule))
+                        () -> Advisor.of(before.afterRunningWork().schedule()).forWhatIf(schedule))
                 : AdvisedImpact.withoutFixes(impact);
     }
 

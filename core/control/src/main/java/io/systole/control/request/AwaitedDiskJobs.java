@@ -31,7 +31,7 @@ record AwaitedDiskJobs(ChangePlan plan) {
     /// Refuses `systole migrate`, whose rule would expire during a long backup. A drain waits instead.
     Optional<String> refusal(Request request) {
         if (!(request instanceof MigrateResource) || jobs().isEmpty()) return Optional.empty();
-        ImpactReport anyway = plan.before().afterDiskJobs().schedule().impact();
+        ImpactReport anyway = plan.before().afterRunningWork().schedule().impact();
         return refusal(
                 jobs().stream().filter(it -> !leaves(it, anyway)), "Repeat the command then.");
     }

@@ -80,7 +80,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     private static ChangePlan of(Snapshot before, Request request, Element changed) {
-        Snapshot after = before.with(changed).afterDiskJobs();
+        Snapshot after = before.with(changed).afterRunningWork();
         Schedule schedule = after.schedule();
         ImpactReport impact =
                 request.stopped()
@@ -140,9 +140,9 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return cluster.reports().prechecks().boot(migration.source()).isPresent();
     }
 
-    /// Returns the cluster with the change, before its transition. Like the plan, it assumes that backups and block jobs have ended.
+    /// Returns the cluster with the change, before its transition. Like the plan, it assumes that backups, block jobs and migrations have ended.
     public Snapshot after() {
-        return before.with(changed).afterDiskJobs();
+        return before.with(changed).afterRunningWork();
     }
 
     /// Returns the reported defects that prevent a requested move.
@@ -190,7 +190,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         var interrupted = new ArrayList<>(outages());
         interrupted.removeIf(it -> requested.contains(InstanceName.base(it.resource())));
         if (!interrupted.isEmpty()) {
-            List<Outage> due = before.afterDiskJobs().schedule().impact().planned();
+            List<Outage> due = before.afterRunningWork().schedule().impact().planned();
             interrupted.removeIf(it -> due.stream().anyMatch(other -> isSame(it, other)));
         }
         return interrupted.stream().map(Outage::resource).toList();
@@ -308,7 +308,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// Returns the resources that are interrupted or started even without the change.
     Set<String> interruptedOrStartedAnyway() {
-        Schedule due = before.afterDiskJobs().schedule();
+        Schedule due = before.afterRunningWork().schedule();
         var resources = new HashSet<>(starts(due).keySet());
         due.impact().planned().forEach(it -> resources.add(it.resource()));
         return resources;

@@ -78,7 +78,7 @@ public record ChangePlanText(ChangePlan plan) {
     }
 
     private Advisor advisor() {
-        return Advisor.of(plan.before().afterDiskJobs().schedule()).forWhatIf(plan.schedule());
+        return Advisor.of(plan.before().afterRunningWork().schedule()).forWhatIf(plan.schedule());
     }
 
     /// Like [#render(Display)], but also lists the starts and the notes.

@@ -113,7 +113,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                             .strip());
         // The causes come from the plan with the request. The fix is searched in the present
         // cluster, without the request.
-        var fix = Advisor.of(plan.before().afterDiskJobs().schedule()).fixFor(resource, target);
+        var fix = Advisor.of(plan.before().afterRunningWork().schedule()).fixFor(resource, target);
         var whyNot =
                 plan.schedule()
                         .explanation()

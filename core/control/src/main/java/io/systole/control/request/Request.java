@@ -71,6 +71,11 @@ public sealed interface Request
         return refusal;
     }
 
+    /// Whether the change is made at once, even if that may break another migration.
+    default boolean isUrgent() {
+        return this instanceof CancelMigration;
+    }
+
     /// Whether the hosts run prechecks for the request's migrations.
     default boolean needsPrechecks() {
         return this instanceof DrainHosts

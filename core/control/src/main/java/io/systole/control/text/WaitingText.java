@@ -1,5 +1,7 @@
 package io.systole.control.text;
 
+import io.systole.control.edit.CibValues;
+import io.systole.control.report.SchedulerNotice;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
@@ -64,10 +66,18 @@ public final class WaitingText {
                 && observed.primitives().stream()
                         .anyMatch(it -> it.doubt().filter(UncertainVm::endsByItself).isPresent()))
             return Optional.empty();
+        if (!operations.isEmpty()) return Optional.of("Waiting for: " + operations + ".");
         return Optional.of(
-                operations.isEmpty()
-                        ? "Waiting for the cluster to carry out its plan. `systole status` shows what is wrong."
-                        : "Waiting for: " + operations + ".");
+                "Waiting for the cluster to carry out its plan."
+                        + (isAnythingWrong(cluster) ? " `systole status` shows what is wrong." : ""));
+    }
+
+    /// A healthy cluster records no operation between two steps, nor before a slow host has begun a probe.
+    private static boolean isAnythingWrong(Snapshot cluster) {
+        return !cluster.cib().hasQuorum()
+                || !SchedulerNotice.in(cluster.document()).isEmpty()
+                || cluster.hosts().stream().anyMatch(it -> !CibValues.isOnline(cluster.document(), it) && !CibValues.hasLeft(cluster.document(), it))
+                || cluster.observe().primitives().stream().anyMatch(it -> it.failed() || it.doubt().isPresent());
     }
 
     private static String timeout(PrimitiveState state) {

@@ -133,9 +133,16 @@ public final class Snapshot {
         return at(new TransitionForecast(schedule()).last());
     }
 
-    /// Returns the state after the running backups and block jobs have ended. The hosts' reports still name them.
-    public Snapshot afterDiskJobs() {
-        Element changed = BusyFacts.without(document);
+    /// Returns the state from which a plan starts: the running backups, block jobs and migrations have succeeded. The hosts'
+    /// reports still name them.
+    public Snapshot afterRunningWork() {
+        Element changed = BusyFacts.without(new UnfinishedMigrations(this).finished());
+        return changed == document ? this : with(changed);
+    }
+
+    /// Returns the state after the running migrations, as far as a plan would not finish them by itself.
+    public Snapshot afterMigrations() {
+        Element changed = new UnfinishedMigrations(this).finished();
         return changed == document ? this : with(changed);
     }
 

@@ -1,5 +1,7 @@
 package io.systole.control.why;
 
+import io.systole.scheduler.explain.Why;
+import io.systole.control.view.UnfinishedMigrations;
 import io.systole.control.text.Answers;
 import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
@@ -17,27 +19,32 @@ public final class PlacementExplainer {
 
     /// Explains why a resource is on its host, how the hosts compare, and what would change the decision.
     public static Answers why(Snapshot cluster, String resource) {
-        Schedule plan = cluster.schedule();
+        Schedule plan = plan(cluster);
         var advisor = Advisor.of(plan);
         var words = OperatorReasonText.of(cluster);
-        var whys =
-                advisor.why(resource).stream()
-                        .map(it ->
-                                words.failedFencing(it.answer()).isEmpty()
-                                        ? it
-                                        : new AdvisedAnswer<>(
-                                                it.answer(),
-                                                advisor.fix(
-                                                        new Goal.RunsUnfenced(
-                                                                it.answer().outcome().name()))))
-                        .toList();
+        var whys = advisor.why(resource).stream().map(it -> withFittingFix(it, advisor, words)).toList();
         return new Answers(
                 whys, List.of(), plan.explanation().choices(resource), Optional.empty(), words);
     }
 
     public static Answers whyNot(Snapshot cluster, String resource, NodeName host) {
         return Answers.whyNot(
-                Advisor.of(cluster.schedule()).whyNot(resource, host),
+                Advisor.of(plan(cluster)).whyNot(resource, host),
                 OperatorReasonText.of(cluster));
+    }
+
+    /// Returns the plan to explain. In the middle of a migration Pacemaker's rules may give a restart that the running transition
+    /// does not have; then the plan after the migration is explained.
+    private static Schedule plan(Snapshot cluster) {
+        boolean isMisleading = new UnfinishedMigrations(cluster).endangers(cluster.document()).isPresent();
+        return (isMisleading ? cluster.afterMigrations() : cluster).schedule();
+    }
+
+    /// The scheduler expects each fencing to succeed, and so sees nothing to fix. If the resource waits for one that has failed, the
+    /// fix must let it run without that fencing.
+    private static AdvisedAnswer<Why> withFittingFix(AdvisedAnswer<Why> advised, Advisor advisor, OperatorReasonText words) {
+        Why why = advised.answer();
+        if (words.failedFencing(why).isEmpty()) return advised;
+        return new AdvisedAnswer<>(why, advisor.fix(new Goal.RunsUnfenced(why.outcome().name())));
     }
 }

@@ -44,7 +44,7 @@ public final class LiveReturn {
 
     /// Returns the primitives that are the root causes of the planned outages.
     private static Set<String> interrupting(Snapshot cluster) {
-        return cluster.schedule().impact().planned().stream()
+        return cluster.afterMigrations().schedule().impact().planned().stream()
                 .map(outage -> outage.root().resource())
                 .collect(Collectors.toSet());
     }

@@ -1,5 +1,6 @@
 package io.systole.control.workflow;
 
+import io.systole.control.view.UnfinishedMigrations;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
@@ -30,8 +31,12 @@ public final class PendingChanges {
                         .anyMatch(host -> Drain.isReturning(document, host));
     }
 
-    /// Returns the changed CIB, if a change is due.
+    /// Returns the changed CIB, if a change is due and would not break a migration.
     public static Optional<Element> due(ClusterView view) {
+        return next(view).filter(it -> new UnfinishedMigrations(view.snapshot()).endangers(it).isEmpty());
+    }
+
+    private static Optional<Element> next(ClusterView view) {
         return FailedCheckNotes.due(view.snapshot())
                 .or(() -> Restart.due(view))
                 .or(() -> RestartInPlace.due(view))

@@ -135,6 +135,12 @@ final class RequestSubmitter {
         };
     }
 
+    /// Refuses to abort the transition while that would break a migration.
+    void checkMigrations(ApiRequest call) {
+        OperatedCluster cluster = operated.apply(call.user());
+        check(cluster.danger(cluster.document()).map(it -> it.refusal() + "."));
+    }
+
     void dismissFailedChecks(ApiRequest call, String resource) {
         check(operated.apply(call.user()).dismissFailedChecks(resource));
     }

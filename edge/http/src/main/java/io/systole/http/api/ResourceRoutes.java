@@ -158,6 +158,7 @@ record ResourceRoutes(
                     .ifPresent(risk -> {
                         throw Refusal.needsConsent("It could start a VM twice", risk);
                     });
+        changes.checkMigrations(call);
         RequestSubmitter.check(
                 host.map(it -> cluster.cleanUp(id, it)).orElseGet(() -> cluster.cleanUp(id)));
         changes.dismissFailedChecks(call, id);
