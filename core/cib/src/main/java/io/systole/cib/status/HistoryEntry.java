@@ -22,6 +22,9 @@ import java.util.Optional;
 /// An `lrm_rsc_op` element of the CIB's status: the last result of one operation of one resource on one node.
 ///
 /// Exit codes, call ids and times that are missing or can't be read are −1, as in Pacemaker.
+///
+/// Beside Pacemaker's fields an entry has two things of Systole's: the [#note] of the plan that made the operation, and the [#report]
+/// of `systoled` about a migration.
 public final class HistoryEntry implements Attributed {
     /// The `crm-debug-origin` of an entry that [#isRewritten].
     public static final String REWRITTEN = "build_active_RAs";
@@ -184,7 +187,8 @@ public final class HistoryEntry implements Attributed {
         return attribute("on_node");
     }
 
-    /// Returns the note for later plans that the scheduler has stored in the operation's step number.
+    /// Returns the note for later plans that the scheduler has stored in the operation's step number. That number is all that
+    /// Pacemaker records for the scheduler; [StepNumber] has the encoding.
     public StepNumber.Note note() {
         return note;
     }
@@ -199,7 +203,8 @@ public final class HistoryEntry implements Attributed {
         return StepNumber.noteIn(step);
     }
 
-    /// Whether the operation ran after the resource's parameters were changed without a restart, and before its next start.
+    /// Whether the operation ran after a *kept change*, and before the resource's next start. That is a change of parameters which
+    /// `on-change=keep` has applied without a restart.
     public boolean isAfterKeptChange() {
         return StepNumber.isKept(step) || attributes.containsKey("change-kept");
     }
@@ -239,6 +244,8 @@ public final class HistoryEntry implements Attributed {
     public boolean wasAborted() {
         return report.orElse(null) instanceof MigrationReport.Aborted;
     }
+
+    // ---- Entries that no CIB has. `systole history` uses them to show ends that Pacemaker does not record.
 
     /// Converts this probe into a successful `migrate_from` that belongs to the same transition as `departure`.
     public HistoryEntry asArrivalOf(HistoryEntry departure, String newId) {

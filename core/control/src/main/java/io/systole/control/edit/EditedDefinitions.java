@@ -14,10 +14,10 @@ import java.util.Optional;
 /// migration erases its record. So each edited VM gets a meta-attribute as a note. `PendingChanges` removes the note when it sees
 /// a later start.
 public final class EditedDefinitions {
-    /// A permanent meta-attribute that makes the edit show in the configuration history.
+    /// The time of the last edit. It stays, and nothing reads it: it only makes the edit show in the configuration history.
     private static final String EDITED = "definition-edited";
 
-    /// The time of the edit, in seconds since 1970.
+    /// The note: the time of an edit that the running guest lacks, in seconds since 1970.
     private static final String NOTE = "systole-edited";
 
     private EditedDefinitions() {}
@@ -44,7 +44,7 @@ public final class EditedDefinitions {
 
     /// Returns the VMs that still run with their former definition.
     public static List<String> awaitingRestart(Element document) {
-        List<String> edited = withNote(document, false);
+        List<String> edited = notedVms(document, Note.DUE);
         if (edited.isEmpty()) return edited;
         var active = ActiveOnHost.in(document);
         var hosts = CibValues.hosts(document).keySet();
@@ -62,15 +62,20 @@ public final class EditedDefinitions {
                         .formatted(NameList.and(vms), vms.size() == 1 ? vms.getFirst() : "VM"));
     }
 
-    /// Returns the CIB with one obsolete note removed, if it has any.
+    /// Returns the CIB with one obsolete note removed, if it has any. `PendingChanges` asks again after each change.
     public static Optional<Element> withoutObsoleteNote(Element document) {
-        return withNote(document, true).stream()
+        return notedVms(document, Note.OBSOLETE).stream()
                 .findFirst()
                 .map(it -> ResourceSettings.without(document, it, NOTE));
     }
 
-    /// Returns the VMs with a note that have, or have not, been started since the edit.
-    private static List<String> withNote(Element document, boolean hasStarted) {
+    /// A note becomes obsolete when its VM is started.
+    private enum Note {
+        DUE,
+        OBSOLETE
+    }
+
+    private static List<String> notedVms(Element document, Note wanted) {
         List<Element> noted =
                 ResourceSettings.all(document)
                         .filter(it -> ResourceSettings.value(it, NOTE).isPresent())
@@ -78,7 +83,7 @@ public final class EditedDefinitions {
         if (noted.isEmpty()) return List.of();
         var histories = OperationHistories.of(document);
         return noted.stream()
-                .filter(it -> hasStarted(histories, it) == hasStarted)
+                .filter(it -> wanted == (hasStarted(histories, it) ? Note.OBSOLETE : Note.DUE))
                 .map(Element::id)
                 .toList();
     }

@@ -30,7 +30,7 @@ final class ClusterChanges {
     ClusterChanges(Element first, Instant at) {
         last = first;
         checks = new FailedCheckTracker(first);
-        List<PastOperation> earlier = operations.inFirst(first, at);
+        List<PastOperation> earlier = operations.start(first, at);
         for (PastOperation operation : earlier)
             ends.follow(
                     operation,
@@ -42,7 +42,7 @@ final class ClusterChanges {
         List<HostEvent> hosts = membership.in(document, at);
         var found = new ArrayList<PastOperation>();
         var removed = new ArrayList<PastOperation>();
-        for (PastOperation operation : operations.in(document)) {
+        for (PastOperation operation : operations.advance(document)) {
             Holds held = heldBefore(operation, found, at);
             Optional<PastOperation> arrival = ends.follow(operation, held);
             if (held == Holds.RESOURCE || operation.failure().isPresent()) found.add(operation);

@@ -17,6 +17,8 @@ import java.util.Map;
 
 /// Finds the operations in a CIB that no earlier CIB has shown. After each DC election the hosts erase their histories and write
 /// them again, partly under other ids, so comparing two CIBs would report old operations as new.
+///
+/// Pass the CIBs in their order: the first to [#start], each later one to [#advance].
 public final class NewOperationFinder {
     /// How many operations of each [Kind] are remembered. A history has only a few entries for the same task.
     private static final int REMEMBERED = 6;
@@ -38,36 +40,37 @@ public final class NewOperationFinder {
     private final Map<Kind, LinkedHashSet<String>> known = new HashMap<>();
 
     /// The elements seen last, to skip them: most of a CIB stays the same from one change to the next.
-    private final Map<String, Element> unchanged = new HashMap<>();
+    private final Map<String, Element> lastSeen = new HashMap<>();
 
-    /// When the observation of each host began, by that host's clock. An operation that ended earlier is not new, even if the
-    /// first CIB did not show it.
-    private final Map<NodeName, Instant> beginnings = new HashMap<>();
+    /// For each host, when the newest operation of the first CIB began, by that host's clock. An operation that ended earlier is not
+    /// new, even if the first CIB did not show it.
+    private final Map<NodeName, Instant> oldUntil = new HashMap<>();
 
-    /// Returns all operations of the first CIB.
-    public List<PastOperation> inFirst(Element document, Instant at) {
-        List<PastOperation> all = in(document);
+    /// Remembers all operations of the first CIB, and returns them.
+    public List<PastOperation> start(Element document, Instant at) {
+        List<PastOperation> all = advance(document);
+        // The oldest come first, so the newest of each host remains.
         for (PastOperation operation : all)
             if (!operation.began().isAfter(at))
-                beginnings.put(operation.host(), operation.began().minus(ROUNDING));
+                oldUntil.put(operation.host(), operation.began().minus(ROUNDING));
         return all;
     }
 
-    /// Returns the new operations, the oldest first.
-    public List<PastOperation> in(Element document) {
+    /// Remembers the operations of the next CIB, and returns the new ones, the oldest first.
+    public List<PastOperation> advance(Element document) {
         var found = new ArrayList<PastOperation>();
-        document.children("status")
-                .flatMap(status -> status.children("node_state"))
-                .filter(host -> host != unchanged.put(host.id(), host))
-                .forEach(host ->
-                        ResourceHistory.elementsIn(host).forEach(it -> addNew(host, it, found)));
+        for (Element host : document.children("status").flatMap(it -> it.children("node_state")).toList()) {
+            Element before = lastSeen.put(host.id(), host);
+            if (host != before) ResourceHistory.elementsIn(host).forEach(it -> addNew(host, it, found));
+        }
         found.sort(ORDER);
         return found;
     }
 
     private void addNew(Element host, Element history, List<PastOperation> found) {
         if (history.attribute("class", "").equals("stonith")) return;
-        if (history == unchanged.put(host.id() + " " + history.id(), history)) return;
+        Element before = lastSeen.put(host.id() + " " + history.id(), history);
+        if (history == before) return;
         var name = new NodeName(host.attribute("uname", host.id()));
         for (HistoryEntry entry : ResourceHistory.of(history).entries()) {
             var operation = new PastOperation(history.id(), name, entry);
@@ -75,7 +78,7 @@ public final class NewOperationFinder {
                     !operation.isPending()
                             && operation
                                     .ended()
-                                    .isBefore(beginnings.getOrDefault(name, Instant.MIN));
+                                    .isBefore(oldUntil.getOrDefault(name, Instant.MIN));
             if (remember(operation) && !isOld) found.add(operation);
         }
     }

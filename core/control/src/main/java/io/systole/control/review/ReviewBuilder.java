@@ -27,7 +27,7 @@ public final class ReviewBuilder {
 
     public ReviewBuilder(SavedInput first) {
         from = first.at();
-        operations.inFirst(first.document(), first.at());
+        operations.start(first.document(), first.at());
         last = new PastPlan(first);
         addResources(first.document());
         follow(first, false);
@@ -67,7 +67,7 @@ public final class ReviewBuilder {
                         input,
                         histories,
                         isAfterGap,
-                        operations.in(input.document()).stream()
+                        operations.advance(input.document()).stream()
                                 .collect(
                                         Collectors.groupingBy(
                                                 PastOperation::resource,

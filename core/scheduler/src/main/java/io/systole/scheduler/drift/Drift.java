@@ -42,7 +42,7 @@ public final class Drift {
         this.agentChanged = agentChanged;
         for (Difference difference : differences) {
             if (difference instanceof Difference.Replaced
-                    || difference instanceof Difference.Doubted)
+                    || difference instanceof Difference.Inconclusive)
                 replaced.add(difference.resource());
             if (difference instanceof Difference.CheckNeeded) unchecked.add(difference.resource());
         }

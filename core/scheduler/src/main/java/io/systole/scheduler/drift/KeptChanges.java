@@ -73,7 +73,7 @@ public final class KeptChanges {
                         .map(doubt ->
                                 doubt.stage() == InconclusiveChange.Stage.WITHDRAWN
                                         ? monitorOrReplace(resource, node, attempt + 1)
-                                        : new Difference.Doubted(resource, node, doubt))
+                                        : new Difference.Inconclusive(resource, node, doubt))
                         .orElseGet(() -> new Difference.Replaced(resource, node)));
     }
 

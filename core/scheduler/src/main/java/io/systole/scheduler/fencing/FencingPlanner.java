@@ -23,6 +23,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// Decides which nodes are fenced or shut down, and plans these actions and their order.
+///
+/// With `evacuate-before-fencing` a node that still answers is *evacuated* first: its VMs migrate away. A *guest node* is a VM that
+/// Pacemaker uses as a node. `draft.order(side(a), side(b), …)` puts `a` before `b`; each [OrderFlag] says what else that implies.
 public final class FencingPlanner {
     private final PlanDraft draft;
     private final FencingRequests fencingRequests;
@@ -54,7 +57,7 @@ public final class FencingPlanner {
             boolean isDc = situation.dc().filter(node::equals).isPresent();
             if (node.isGuest()) {
                 if (condition.contact().needsReset() && anyManaged && situation.canFence(node))
-                    resetGuest(node);
+                    fenceGuestNode(node);
                 continue;
             }
             if (anyManaged && condition.unclean() && situation.canFence(node)) {
@@ -71,7 +74,7 @@ public final class FencingPlanner {
                     && condition.online()
                     && condition.shuttingDown()
                     && !assignment.holds().hasHoldOn(node)
-                    && !hasGuestWithoutStop(node)) {
+                    && !hasVmWithoutStop(node)) {
                 Action shutdown = shutDown(node);
                 if (isDc) dcDown = Optional.of(shutdown);
                 else shutdowns.add(shutdown);
@@ -85,9 +88,9 @@ public final class FencingPlanner {
         return assignment.of(node).isBeingEvacuated() && assignment.holds().hasHoldOn(node);
     }
 
-    /// Whether the node has a guest for which no stop is planned, so that a shutdown would not wait for the guest. That happens
+    /// Whether the node has a VM for which no stop is planned, so that a shutdown would not wait for the VM. That happens
     /// if the plan finishes a migration to the node, or leaves a stray guest alone.
-    private boolean hasGuestWithoutStop(Node node) {
+    private boolean hasVmWithoutStop(Node node) {
         if (!situation.inventory().policy().has(Behavior.WAIT_BEFORE_SHUTDOWN)) return false;
         return situation.inventory().all().stream()
                 .map(it -> situation.of(it).migrations())
@@ -132,7 +135,7 @@ public final class FencingPlanner {
     }
 
     /// A guest node is fenced by the stop or restart of the resource that hosts it.
-    private void resetGuest(Node node) {
+    private void fenceGuestNode(Node node) {
         var launcher = node.launcher();
         boolean comesBack =
                 launcher.isPresent() && !draft.all(launcher.get(), Task.START).isEmpty();
@@ -145,6 +148,7 @@ public final class FencingPlanner {
         for (Action stop : stops) {
             boolean isImplied = stop.isPseudo() && stop.node().isPresent();
             Action first = isImplied ? fencingRequests.fencing(stop.node().get()) : stop;
+            // The node counts as fenced only if the stop can run, and whenever the stop happens.
             draft.order(side(first), side(reset), OrderFlag.GATE, OrderFlag.PULLS_THEN);
         }
         if (stops.isEmpty())

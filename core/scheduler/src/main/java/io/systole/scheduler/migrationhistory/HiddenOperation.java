@@ -6,8 +6,8 @@ import io.systole.model.Task;
 import java.util.List;
 
 /// Detects whether a rewrite of a history may have erased the record of an operation that is still running. A new DC replaces
-/// each history by the results that the node's controller remembers, and any DC replaces its own when a host joins. A probe on
-/// that node is queued behind such an operation, so the operation's result is recorded first.
+/// each history by the results that the node's controller remembers, and any DC replaces its own when a host joins. A running
+/// operation has no result yet, so it is missing until it ends.
 public final class HiddenOperation {
     private HiddenOperation() {}
 
@@ -28,7 +28,9 @@ public final class HiddenOperation {
     public static boolean mayBeDeparture(List<HistoryEntry> entries) {
         if (!isPossible(entries)) return false;
         HistoryEntry last = HistoryOrder.sorted(entries).getLast();
-        return !(last.isProbe() || last.task().equals(Task.STOP))
-                || NodeReport.meaning(last) != ProbeAnswer.ABSENT;
+        boolean isStopped =
+                (last.isProbe() || last.task().equals(Task.STOP))
+                        && NodeReport.meaning(last) == ProbeAnswer.ABSENT;
+        return !isStopped;
     }
 }

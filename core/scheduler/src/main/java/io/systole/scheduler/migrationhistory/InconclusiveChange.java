@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 /// that the new parameters name another guest. The confirmation has an interval of its own, so that it replaces no configured
 /// monitor. It keeps running, and so notices when the file appears.
 ///
-/// @param question the attempt number of the change monitor
+/// @param attempt  the number of the change monitor
 /// @param answer   the confirmation's result in words; empty before there is one
-public record InconclusiveChange(Stage stage, int question, String answer) {
+public record InconclusiveChange(Stage stage, int attempt, String answer) {
     public static final Interval INTERVAL = new Interval(30_001);
 
     public enum Stage {
@@ -53,12 +53,12 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
         HistoryEntry changeResult = once.getLast();
         if (entries.stream().anyMatch(InconclusiveChange::isGuestFoundStopped))
             return Optional.empty();
-        int question = ChangeMonitor.attemptOf(changeResult);
+        int attempt = ChangeMonitor.attemptOf(changeResult);
         var confirmation =
                 HistoryOrder.newest(
                         entries, it -> isConfirmation(it) && it.callId() > changeResult.callId());
         if (confirmation.isEmpty())
-            return Optional.of(new InconclusiveChange(Stage.UNCONFIRMED, question, ""));
+            return Optional.of(new InconclusiveChange(Stage.UNCONFIRMED, attempt, ""));
         HistoryEntry result = confirmation.get();
         boolean isAnswered = result.status() == ExecutionStatus.DONE.code();
         if (isAnswered && result.exitCode() == ExitCode.NOT_RUNNING) return Optional.empty();
@@ -71,7 +71,7 @@ public record InconclusiveChange(Stage stage, int question, String answer) {
                         .orElse(isAnswered ? ExitCode.text(result.exitCode()) : "no answer");
         boolean runs = isAnswered && result.exitCode() == ExitCode.OK;
         return Optional.of(
-                new InconclusiveChange(runs ? Stage.WITHDRAWN : Stage.REJECTED, question, message));
+                new InconclusiveChange(runs ? Stage.WITHDRAWN : Stage.REJECTED, attempt, message));
     }
 
     /// Whether a configured monitor has found the guest stopped. Such a monitor still uses the former parameters, so its result

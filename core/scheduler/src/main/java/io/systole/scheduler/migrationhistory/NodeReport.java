@@ -141,6 +141,7 @@ final class NodeReport {
         return answers && entry.isCompleted() && isLater(entry);
     }
 
+    /// Returns what the result of a probe, monitor or stop says about whether the resource runs on its node.
     static ProbeAnswer meaning(HistoryEntry entry) {
         if (entry.task().equals(Task.STOP))
             return entry.succeeded() ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;

@@ -21,7 +21,15 @@ import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
-/// Plans the actions that bring running resources in line with a changed configuration.
+/// Plans the actions that bring running resources in line with a changed configuration: one for each [Difference].
+///
+/// A changed parameter usually means a reload or a restart. With `on-change=keep` it takes up to three transitions instead:
+///
+/// 1. `CheckNeeded`: a one-time *change monitor* looks for the resource with the new parameters. If it finds it, the change is kept.
+/// 2. `Inconclusive`: it has not, but the agent may have failed before it looked. A recurring *confirmation* asks again.
+/// 3. `Replaced`: the new parameters name another guest, so the resource is restarted.
+///
+/// `FailedConfirmation` cancels a confirmation that is no longer needed.
 public final class ConfigurationChanges {
 
     private final PlanDraft draft;
@@ -71,11 +79,11 @@ public final class ConfigurationChanges {
                 if (assignment.node(resource).isPresent())
                     ChangeMonitorPlanner.plan(draft, situation, resource, node, checkNumber);
             }
-            case Difference.Doubted(var resource, var node, var doubt) -> {
-                if (doubt.stage() == InconclusiveChange.Stage.UNCONFIRMED
+            case Difference.Inconclusive(var resource, var node, var change) -> {
+                if (change.stage() == InconclusiveChange.Stage.UNCONFIRMED
                         && assignment.node(resource).equals(Optional.of(node)))
                     ChangeMonitorPlanner.confirm(
-                            draft, situation, resource, node, doubt.question());
+                            draft, situation, resource, node, change.attempt());
             }
             case Difference.Replaced(var resource, var _) ->
                     plan(new Difference.RestartNeeded(resource, Task.START, Interval.ONCE));

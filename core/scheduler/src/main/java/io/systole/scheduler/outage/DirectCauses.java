@@ -60,7 +60,7 @@ final class DirectCauses {
                 case Difference.CleanUp _,
                         Difference.ReloadNeeded _,
                         Difference.CheckNeeded _,
-                        Difference.Doubted _,
+                        Difference.Inconclusive _,
                         Difference.Reschedule _,
                         Difference.Cancel _,
                         Difference.FailedConfirmation _,

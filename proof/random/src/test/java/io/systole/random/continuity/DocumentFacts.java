@@ -64,7 +64,7 @@ final class DocumentFacts {
                     true;
             case Difference.ReloadNeeded _,
                     Difference.CheckNeeded _,
-                    Difference.Doubted _,
+                    Difference.Inconclusive _,
                     Difference.Reschedule _,
                     Difference.Cancel _,
                     Difference.FailedConfirmation _,
