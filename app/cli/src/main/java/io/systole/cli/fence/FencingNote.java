@@ -1,14 +1,14 @@
 package io.systole.cli.fence;
 
-import java.util.function.UnaryOperator;
 import io.systole.cib.document.Element;
-import io.systole.control.ClusterReply;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.Drain;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.model.NodeName;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Records the operator's reason for a fencing in the CIB while the fencing lasts. Afterwards the reason remains only in the
 /// journal.

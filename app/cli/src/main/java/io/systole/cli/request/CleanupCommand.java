@@ -61,7 +61,8 @@ public final class CleanupCommand extends ClusterCommand {
         if (plan.isGiven()) return risk.isPresent() ? ExitCodes.OUTAGE : ExitCodes.LIVE;
         var danger = cluster.danger(cluster.document());
         if (danger.isPresent())
-            throw new Failure(ExitCodes.BLOCKED, danger.get().refusal() + ".\nNothing has been changed.");
+            throw new Failure(
+                    ExitCodes.BLOCKED, danger.get().refusal() + ".\nNothing has been changed.");
         if (risk.isPresent() && !yes.isGiven())
             RequestExecution.ask("Clean up %s now?".formatted(name), "accept that risk");
         HostControl hosts = cluster.cluster();

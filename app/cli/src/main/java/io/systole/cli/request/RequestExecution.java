@@ -1,7 +1,5 @@
 package io.systole.cli.request;
 
-import io.systole.control.view.ClusterView;
-import java.util.function.Function;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
@@ -19,6 +17,7 @@ import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
 import io.systole.control.text.Display;
 import io.systole.control.text.WrappedText;
+import io.systole.control.view.ClusterView;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -26,6 +25,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -122,12 +122,15 @@ public final class RequestExecution implements RequestSubmission.Requester {
         }
     }
 
-    private boolean awaitMigrations(Function<ClusterView, Progress> goal) throws InterruptedException {
+    private boolean awaitMigrations(Function<ClusterView, Progress> goal)
+            throws InterruptedException {
         if (options.noWait.isGiven()) return false;
         Instant deadline = requestDeadline.orElseGet(() -> options.deadline(cluster.now()));
         try (var _ = new InterruptMessage("The change has not been made.")) {
             if (watcher.until(goal, deadline) instanceof Progress.UnderWay)
-                throw new Failure(Failure.TIMEOUT, "Timed out. The change has not been made; repeat the command after `systole wait`.");
+                throw new Failure(
+                        Failure.TIMEOUT,
+                        "Timed out. The change has not been made; repeat the command after `systole wait`.");
         }
         return true;
     }

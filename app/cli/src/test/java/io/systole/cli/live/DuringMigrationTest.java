@@ -39,7 +39,8 @@ class DuringMigrationTest extends SimulatedCommands {
                     "maintenance on domU1",
                     "maintenance run xen2");
     private static final Pattern ALARM =
-            Pattern.compile("[1-9] outage|unfinished|domU2 (stops|is restarted|restarts|does not run)|At risk");
+            Pattern.compile(
+                    "[1-9] outage|unfinished|domU2 (stops|is restarted|restarts|does not run)|At risk");
 
     /// The CIB that the commands see instead of the present one.
     private Optional<Element> frozen = Optional.empty();
@@ -58,18 +59,23 @@ class DuringMigrationTest extends SimulatedCommands {
 
     /// Both VMs run on xen1, independently. Then domU2 gets a slight preference for xen2, which any command outweighs.
     private void beginMigration(String policy) {
-        cluster = started(it -> CibValues.withOption(withPreferences(it, "xen1"), "scheduling-policy", policy));
+        cluster =
+                started(it ->
+                        CibValues.withOption(
+                                withPreferences(it, "xen1"), "scheduling-policy", policy));
         cluster.change(cluster.document(), withPreferences(cluster.document(), "xen2"));
     }
 
     private static Element withPreferences(Element document, String ofDomU2) {
         var rules = List.of(preference("domU1", "xen1"), preference("domU2", ofDomU2));
         return document.changingChild(
-                "configuration", it -> it.changingChild("constraints", old -> old.withChildren(rules)));
+                "configuration",
+                it -> it.changingChild("constraints", old -> old.withChildren(rules)));
     }
 
     private static Element preference(String vm, String host) {
-        return Element.of("rsc_location", "id", vm + "-home", "rsc", vm, "node", host, "score", "100");
+        return Element.of(
+                "rsc_location", "id", vm + "-home", "rsc", vm, "node", host, "score", "100");
     }
 
     private void runUntilPending(TaskName task) {
@@ -115,7 +121,9 @@ class DuringMigrationTest extends SimulatedCommands {
                 frozen = Optional.of(moment);
                 int exitCode = type(line);
                 if (ALARM.matcher(out).find() || (exitCode != 0 && exitCode != 10))
-                    wrong.add("%d, %s: %d\n%s%s".formatted(moments.indexOf(moment), line, exitCode, out, err));
+                    wrong.add(
+                            "%d, %s: %d\n%s%s"
+                                    .formatted(moments.indexOf(moment), line, exitCode, out, err));
             }
         assertEquals(List.of(), wrong);
     }
@@ -128,7 +136,8 @@ class DuringMigrationTest extends SimulatedCommands {
             for (String line : CHANGES) {
                 beginMigration(policy);
                 runUntilPending(step);
-                int exitCode = type(line + (line.contains("run") ? " --work true" : "") + " --timeout 1h");
+                int exitCode =
+                        type(line + (line.contains("run") ? " --work true" : "") + " --timeout 1h");
                 if (exitCode != 0 || stops() > 0)
                     wrong.add("%s, %s: %d\n%s%s".formatted(step, line, exitCode, out, err));
             }
@@ -173,7 +182,9 @@ class DuringMigrationTest extends SimulatedCommands {
     void theMomentBetweenTwoStepsIsNothingWrong() {
         beginMigration("continuity");
         for (Element moment : moments()) {
-            String text = WaitingText.of(ClusterView.of(moment, cluster.now(), Policy.CONTINUITY)).orElse("");
+            String text =
+                    WaitingText.of(ClusterView.of(moment, cluster.now(), Policy.CONTINUITY))
+                            .orElse("");
             assertFalse(text.contains("wrong"), text);
         }
     }

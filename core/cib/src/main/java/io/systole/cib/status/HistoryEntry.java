@@ -245,7 +245,8 @@ public final class HistoryEntry implements Attributed {
         return report.orElse(null) instanceof MigrationReport.Aborted;
     }
 
-    // ---- Entries that no CIB has. `systole history` uses them to show ends that Pacemaker does not record.
+    // ---- Entries that no CIB has. `systole history` uses them to show ends that Pacemaker does
+    // not record.
 
     /// Converts this probe into a successful `migrate_from` that belongs to the same transition as `departure`.
     public HistoryEntry asArrivalOf(HistoryEntry departure, String newId) {

@@ -1,24 +1,24 @@
 package io.systole.control.execution;
 
-import java.util.IdentityHashMap;
-import io.systole.control.request.Progress;
-import io.systole.control.view.UnfinishedMigrations.Danger;
-import io.systole.control.view.UnfinishedMigrations;
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEventFinder;
+import io.systole.control.request.Progress;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
+import io.systole.control.view.UnfinishedMigrations;
+import io.systole.control.view.UnfinishedMigrations.Danger;
 import io.systole.control.workflow.FailedCheckNotes;
 import io.systole.control.workflow.PendingChanges;
 import io.systole.model.Policy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -202,11 +202,15 @@ public final class OperatedCluster {
         return patience.await(now -> {
             // Simulating takes several plans, so do it once for each CIB.
             known.keySet().removeIf(it -> it != now.document());
-            return known.computeIfAbsent(now.document(), _ ->
-                    new UnfinishedMigrations(now.snapshot())
-                            .endangers(changed)
-                            .<Progress>map(it -> new Progress.UnderWay("Waiting, because " + it.cause() + "."))
-                            .orElseGet(() -> new Progress.Done("")));
+            return known.computeIfAbsent(
+                    now.document(),
+                    _ ->
+                            new UnfinishedMigrations(now.snapshot())
+                                    .endangers(changed)
+                                    .<Progress>map(it ->
+                                            new Progress.UnderWay(
+                                                    "Waiting, because " + it.cause() + "."))
+                                    .orElseGet(() -> new Progress.Done("")));
         });
     }
 

@@ -1,12 +1,12 @@
 package io.systole.control.execution;
 
-import io.systole.control.view.UnfinishedMigrations.Danger;
 import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.execution.RequestSubmission.Rejection.Kind;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Request;
 import io.systole.control.view.Snapshot;
+import io.systole.control.view.UnfinishedMigrations.Danger;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -62,8 +62,10 @@ public final class RequestSubmission {
             if (checked.refusal().isPresent())
                 return checked.refusal().map(it -> new Rejection(Kind.HOPELESS, it));
             ChangePlan plan = checked.plan();
-            // Wait before the requester prepares anything, and then plan again: the migration may fail.
-            var danger = request.isUrgent() ? Optional.<Danger>empty() : cluster.danger(plan.changed());
+            // Wait before the requester prepares anything, and then plan again: the migration may
+            // fail.
+            var danger =
+                    request.isUrgent() ? Optional.<Danger>empty() : cluster.danger(plan.changed());
             if (danger.isPresent()) {
                 if (!cluster.awaitMigrations(plan.changed()))
                     return danger.map(it -> new Rejection(Kind.HOPELESS, it.refusal() + "."));

@@ -59,9 +59,11 @@ public final class NewOperationFinder {
     /// Remembers the operations of the next CIB, and returns the new ones, the oldest first.
     public List<PastOperation> advance(Element document) {
         var found = new ArrayList<PastOperation>();
-        for (Element host : document.children("status").flatMap(it -> it.children("node_state")).toList()) {
+        for (Element host :
+                document.children("status").flatMap(it -> it.children("node_state")).toList()) {
             Element before = lastSeen.put(host.id(), host);
-            if (host != before) ResourceHistory.elementsIn(host).forEach(it -> addNew(host, it, found));
+            if (host != before)
+                ResourceHistory.elementsIn(host).forEach(it -> addNew(host, it, found));
         }
         found.sort(ORDER);
         return found;
@@ -76,9 +78,7 @@ public final class NewOperationFinder {
             var operation = new PastOperation(history.id(), name, entry);
             boolean isOld =
                     !operation.isPending()
-                            && operation
-                                    .ended()
-                                    .isBefore(oldUntil.getOrDefault(name, Instant.MIN));
+                            && operation.ended().isBefore(oldUntil.getOrDefault(name, Instant.MIN));
             if (remember(operation) && !isOld) found.add(operation);
         }
     }

@@ -153,10 +153,7 @@ final class HostLosses {
                 running.stream().map(PlacedResource::id).filter(lost::contains).toList();
         // After an interrupted migration the hosts are probed first, and no plan shows what
         // follows.
-        if (!down.isEmpty()
-                && !isSettled
-                && running.stream().anyMatch(it -> it.state() == PlacedResource.State.MIGRATING))
-            return new HostLoss.Untried(host);
+        if (!down.isEmpty() && !isSettled && isAnyMigrating()) return new HostLoss.Untried(host);
         if (!down.isEmpty())
             return simulation.displaced().containsAll(down)
                     ? new HostLoss.GiveWay(host, down)
@@ -165,5 +162,12 @@ final class HostLosses {
                 ? new HostLoss.Survived(host)
                 : new HostLoss.NoPrimary(
                         host, simulation.unpromoted().stream().map(Unpromoted::resource).toList());
+    }
+
+    /// Between two steps of its migration a VM is shown as running, but still has a route.
+    private boolean isAnyMigrating() {
+        return running.stream().anyMatch(it -> it.state() == PlacedResource.State.MIGRATING)
+                || snapshot.observe().primitives().stream()
+                        .anyMatch(it -> it.migration().route().isPresent());
     }
 }

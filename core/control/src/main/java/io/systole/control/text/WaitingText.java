@@ -69,15 +69,21 @@ public final class WaitingText {
         if (!operations.isEmpty()) return Optional.of("Waiting for: " + operations + ".");
         return Optional.of(
                 "Waiting for the cluster to carry out its plan."
-                        + (isAnythingWrong(cluster) ? " `systole status` shows what is wrong." : ""));
+                        + (isAnythingWrong(cluster)
+                                ? " `systole status` shows what is wrong."
+                                : ""));
     }
 
     /// A healthy cluster records no operation between two steps, nor before a slow host has begun a probe.
     private static boolean isAnythingWrong(Snapshot cluster) {
         return !cluster.cib().hasQuorum()
                 || !SchedulerNotice.in(cluster.document()).isEmpty()
-                || cluster.hosts().stream().anyMatch(it -> !CibValues.isOnline(cluster.document(), it) && !CibValues.hasLeft(cluster.document(), it))
-                || cluster.observe().primitives().stream().anyMatch(it -> it.failed() || it.doubt().isPresent());
+                || cluster.hosts().stream()
+                        .anyMatch(it ->
+                                !CibValues.isOnline(cluster.document(), it)
+                                        && !CibValues.hasLeft(cluster.document(), it))
+                || cluster.observe().primitives().stream()
+                        .anyMatch(it -> it.failed() || it.doubt().isPresent());
     }
 
     private static String timeout(PrimitiveState state) {

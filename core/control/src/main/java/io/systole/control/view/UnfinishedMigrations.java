@@ -108,7 +108,8 @@ public final class UnfinishedMigrations {
                 roleChanges(it.source(), it)
                         .filter(entry -> HistoryOrder.isNewer(entry, it.entry()))
                         .toList();
-        if (!onSource.stream().allMatch(entry -> entry.isPending() && entry.task().equals(Task.STOP)))
+        if (!onSource.stream()
+                .allMatch(entry -> entry.isPending() && entry.task().equals(Task.STOP)))
             return false;
         boolean isSuperseded =
                 roleChanges(it.target(), it)
@@ -135,7 +136,8 @@ public final class UnfinishedMigrations {
     private boolean hasNextStep(RecordedMigration migration) {
         return cluster.schedule().graph().steps().stream()
                 .flatMap(step -> step.resource().stream())
-                .anyMatch(it -> InstanceName.base(it.id()).equals(InstanceName.base(migration.resource())));
+                .anyMatch(it ->
+                        InstanceName.base(it.id()).equals(InstanceName.base(migration.resource())));
     }
 
     // ---- The histories after their steps.
@@ -170,7 +172,9 @@ public final class UnfinishedMigrations {
                         .with("rc-code", "0")
                         .with("op-status", "0");
         Element history =
-                document.child("status").orElseThrow().selfAndDescendants()
+                document.child("status")
+                        .orElseThrow()
+                        .selfAndDescendants()
                         .filter(it -> it.is("lrm_resource") && it.id().equals(resource))
                         .findFirst()
                         .orElseThrow()
@@ -182,7 +186,10 @@ public final class UnfinishedMigrations {
                     var states = new ArrayList<>(status.children());
                     states.replaceAll(state ->
                             state.attribute("uname", "").equalsIgnoreCase(host)
-                                    ? child(state, "lrm", lrm -> child(lrm, "lrm_resources", replace))
+                                    ? child(
+                                            state,
+                                            "lrm",
+                                            lrm -> child(lrm, "lrm_resources", replace))
                                     : state);
                     return status.withChildren(states);
                 });

@@ -1,12 +1,11 @@
 package io.systole.control.why;
 
-import io.systole.scheduler.explain.Why;
-import io.systole.control.view.UnfinishedMigrations;
 import io.systole.control.text.Answers;
 import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Why;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Goal;
@@ -22,27 +21,33 @@ public final class PlacementExplainer {
         Schedule plan = plan(cluster);
         var advisor = Advisor.of(plan);
         var words = OperatorReasonText.of(cluster);
-        var whys = advisor.why(resource).stream().map(it -> withFittingFix(it, advisor, words)).toList();
+        var whys =
+                advisor.why(resource).stream()
+                        .map(it -> withFittingFix(it, advisor, words))
+                        .toList();
         return new Answers(
                 whys, List.of(), plan.explanation().choices(resource), Optional.empty(), words);
     }
 
     public static Answers whyNot(Snapshot cluster, String resource, NodeName host) {
         return Answers.whyNot(
-                Advisor.of(plan(cluster)).whyNot(resource, host),
+                Advisor.of(cluster.afterMigrations().schedule()).whyNot(resource, host),
                 OperatorReasonText.of(cluster));
     }
 
     /// Returns the plan to explain. In the middle of a migration Pacemaker's rules may give a restart that the running transition
     /// does not have; then the plan after the migration is explained.
     private static Schedule plan(Snapshot cluster) {
-        boolean isMisleading = new UnfinishedMigrations(cluster).endangers(cluster.document()).isPresent();
-        return (isMisleading ? cluster.afterMigrations() : cluster).schedule();
+        Schedule now = cluster.schedule();
+        if (now.impact().outages().isEmpty()) return now;
+        Snapshot arrived = cluster.afterMigrations();
+        return arrived == cluster ? now : arrived.schedule();
     }
 
     /// The scheduler expects each fencing to succeed, and so sees nothing to fix. If the resource waits for one that has failed, the
     /// fix must let it run without that fencing.
-    private static AdvisedAnswer<Why> withFittingFix(AdvisedAnswer<Why> advised, Advisor advisor, OperatorReasonText words) {
+    private static AdvisedAnswer<Why> withFittingFix(
+            AdvisedAnswer<Why> advised, Advisor advisor, OperatorReasonText words) {
         Why why = advised.answer();
         if (words.failedFencing(why).isEmpty()) return advised;
         return new AdvisedAnswer<>(why, advisor.fix(new Goal.RunsUnfenced(why.outcome().name())));

@@ -1,6 +1,5 @@
 package io.systole.control.workflow;
 
-import io.systole.control.view.UnfinishedMigrations;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
@@ -8,6 +7,7 @@ import io.systole.control.edit.EditedDefinitions;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TemporaryRule;
 import io.systole.control.view.ClusterView;
+import io.systole.control.view.UnfinishedMigrations;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +33,8 @@ public final class PendingChanges {
 
     /// Returns the changed CIB, if a change is due and would not break a migration.
     public static Optional<Element> due(ClusterView view) {
-        return next(view).filter(it -> new UnfinishedMigrations(view.snapshot()).endangers(it).isEmpty());
+        return next(view)
+                .filter(it -> new UnfinishedMigrations(view.snapshot()).endangers(it).isEmpty());
     }
 
     private static Optional<Element> next(ClusterView view) {

@@ -35,7 +35,8 @@ public sealed interface Difference {
 
     /// The change monitor has not found the resource, but the agent may have failed before it looked for the resource. The
     /// resource is not restarted, and can't migrate.
-    record Inconclusive(Primitive resource, Node node, InconclusiveChange doubt) implements Difference {}
+    record Inconclusive(Primitive resource, Node node, InconclusiveChange doubt)
+            implements Difference {}
 
     /// Cancels the confirmation monitor of an [InconclusiveChange] that is no longer needed. The history has only a failure of
     /// this monitor, and no regular entry.
