@@ -100,33 +100,30 @@ class EverydayCommandsIT {
         home.run(policy + "pacemaker");
         try {
             cluster.untilIdle();
-            var watch = cluster.watch();
-            cluster.nextTime(
-                    "migrate_to",
-                    "vm2",
-                    "until [ -e /shared/go ]; do sleep 0.2; done; \"$agent\" migrate_to");
-            cluster.move("vm2", other);
-            until("vm2 is migrating", () -> watch.isUnderWay("migrate_to", "vm2"));
-            type("pin vm2 " + home + " --plan", 10, "no outage");
-            type("pin vm2 " + home + " --no-wait", 12, "");
-            home.run("(sleep 5; touch /shared/go) >/dev/null 2>&1 &");
-            type("pin vm2 " + home, 0, "vm2 is pinned to " + home);
-            cluster.untilIdle();
-            assertEquals(List.of(), watch.interruptions());
-
-            // The same change by Pacemaker's tools shows that the wait is needed.
-            cluster.nextTime("migrate_to", "vm2", "sleep 3; \"$agent\" migrate_to");
-            var unguarded = cluster.watch();
-            cluster.move("vm2", other);
-            until("vm2 is migrating", () -> unguarded.isUnderWay("migrate_to", "vm2"));
-            cluster.move("vm2", home);
-            cluster.untilIdle();
-            assertEquals(1, unguarded.operations("start", "vm2").size());
+            // The second time the target still has the record of the first arrival.
+            for (int round = 0; round < 2; round++) pinBackDuringMigration(home, other);
         } finally {
             home.run("touch /shared/go; " + policy + "continuity");
             cluster.clearConstraints();
             cluster.untilIdle();
         }
+    }
+
+    private static void pinBackDuringMigration(Host home, Host other) {
+        home.run("rm -f /shared/go");
+        var watch = cluster.watch();
+        cluster.nextTime(
+                "migrate_to",
+                "vm2",
+                "until [ -e /shared/go ]; do sleep 0.2; done; \"$agent\" migrate_to");
+        cluster.move("vm2", other);
+        until("vm2 is migrating", () -> watch.isUnderWay("migrate_to", "vm2"));
+        type("pin vm2 " + home + " --plan", 10, "live from " + other + " to " + home);
+        type("pin vm2 " + home + " --no-wait", 12, "");
+        home.run("(sleep 5; touch /shared/go) >/dev/null 2>&1 &");
+        type("pin vm2 " + home, 0, "vm2 is pinned to " + home);
+        cluster.untilIdle();
+        assertEquals(List.of(), watch.interruptions());
     }
 
     @Test

@@ -157,6 +157,21 @@ class DuringMigrationTest extends SimulatedCommands {
         assertTrue(CibValues.hasSameConfiguration(before, cluster.document()));
     }
 
+    /// Pacemaker's rules pair the new `migrate_to` with the old `migrate_from`, and then take the VM for stopped.
+    @Test
+    void aChangeWaitsAlsoIfTheVmHasMigratedThatWayBefore() {
+        beginMigration("pacemaker");
+        for (String host : List.of("xen1", "xen2")) {
+            assertEquals(0, stops());
+            cluster.change(cluster.document(), withPreferences(cluster.document(), host));
+        }
+        runUntilPending(Task.MIGRATE_TO);
+
+        assertEquals(12, type("pin domU2 xen1 --no-wait"), () -> out + err);
+        assertEquals(0, type("pin domU2 xen1"), () -> out + err);
+        assertEquals(0, stops());
+    }
+
     @Test
     void aHarmlessChangeDoesNotWait() {
         beginMigration("pacemaker");

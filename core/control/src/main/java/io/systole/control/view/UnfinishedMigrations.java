@@ -12,7 +12,9 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.transition.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -92,9 +94,19 @@ public final class UnfinishedMigrations {
         return Optional.of(new Danger(awaited, List.copyOf(interrupted)));
     }
 
+    /// The start of a migrating VM counts, too. Pacemaker's rules may pair its `migrate_to` with the `migrate_from` of an earlier
+    /// migration, take it for stopped, and start a second copy.
     private List<String> outages(Element document) {
-        return new Snapshot(document, cluster.now(), _ -> Policy.PACEMAKER)
-                .schedule().impact().outages().stream().map(Outage::resource).toList();
+        Schedule plan = new Snapshot(document, cluster.now(), _ -> Policy.PACEMAKER).schedule();
+        List<String> migrating = departures.stream().map(RecordedMigration::resource).toList();
+        Stream<String> started =
+                plan.graph().steps().stream()
+                        .filter(step -> step.operation().equals(Task.START))
+                        .flatMap(step -> step.resource().stream())
+                        .map(Step.ResourceName::id)
+                        .filter(migrating::contains);
+        return Stream.concat(plan.impact().outages().stream().map(Outage::resource), started)
+                .toList();
     }
 
     // ---- Which migrations are under way.
