@@ -122,8 +122,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         }
     }
 
-    private boolean awaitMigrations(Function<ClusterView, Progress> goal)
-            throws InterruptedException {
+    private boolean awaitMigrations(Function<ClusterView, Progress> goal) {
         if (options.noWait.isGiven()) return false;
         Instant deadline = requestDeadline.orElseGet(() -> options.deadline(cluster.now()));
         try (var _ = new InterruptMessage("The change has not been made.")) {
@@ -131,8 +130,11 @@ public final class RequestExecution implements RequestSubmission.Requester {
                 throw new Failure(
                         Failure.TIMEOUT,
                         "Timed out. The change has not been made; repeat the command after `systole wait`.");
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
-        return true;
     }
 
     // ---- The change.

@@ -35,7 +35,7 @@ public final class OperatedCluster {
     /// Decides how long a change waits for a migration that it would break.
     public interface Patience {
         /// Waits until the goal is reached, and returns false if it gives up before that.
-        boolean await(Function<ClusterView, Progress> goal) throws InterruptedException;
+        boolean await(Function<ClusterView, Progress> goal);
     }
 
     /// The age up to which a view is reused even if the scheduler's next decision is due. In a large cluster a decision may take
@@ -175,13 +175,8 @@ public final class OperatedCluster {
     public ClusterReply change(Element basis, Element changed) {
         if (CibValues.hasSameConfiguration(basis, changed)) return changeAtOnce(basis, changed);
         Optional<Danger> danger = danger(changed);
-        try {
-            if (danger.isPresent() && !awaitMigrations(changed))
-                return new ClusterReply.Refused(danger.get().refusal());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new ClusterReply.Refused("the command was interrupted");
-        }
+        if (danger.isPresent() && !awaitMigrations(changed))
+            return new ClusterReply.Refused(danger.get().refusal());
         return changeAtOnce(basis, changed);
     }
 
@@ -197,7 +192,7 @@ public final class OperatedCluster {
     }
 
     /// Waits until there is no [#danger], and returns whether that is so.
-    boolean awaitMigrations(Element changed) throws InterruptedException {
+    boolean awaitMigrations(Element changed) {
         var known = new IdentityHashMap<Element, Progress>();
         return patience.await(now -> {
             // Simulating takes several plans, so do it once for each CIB.
