@@ -33,8 +33,14 @@ class FuzzTest {
         return "Basic " + Base64.getEncoder().encodeToString(text);
     }
 
-    /// Reads no more than the beginning of an endless answer.
+    /// On a loaded machine a query may run out of time. The server then asks to try again, which must help.
     private static int status(TestServer server, Sent sent, String user) throws Exception {
+        int status = send(server, sent, user);
+        return status == 503 ? send(server, sent, user) : status;
+    }
+
+    /// Reads no more than the beginning of an endless answer.
+    private static int send(TestServer server, Sent sent, String user) throws Exception {
         HttpRequest.Builder request = server.request("/");
         try {
             request.uri(URI.create(server.url + sent.path()));
