@@ -36,7 +36,6 @@ final class SimulatedState {
         for (SimulatedHost host : dev.cluster().hosts()) {
             for (SimulatedHost.Call call : host.calls()) {
                 if (!call.call().resource().equals(name)) continue;
-                Optional<Integer> share = Optional.of(call.percent(dev.now()));
                 switch (call.call().action()) {
                     case Task.MIGRATE_TO -> {
                         return new VmRow(

@@ -11,7 +11,6 @@ import io.systole.control.definition.DomainHosts.Verb;
 import io.systole.control.definition.StateCopy;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.replication.WrittenEdit;
-import io.systole.control.view.Snapshot;
 import io.systole.control.vm.VmResources;
 import io.systole.model.NameList;
 import java.util.ArrayList;
@@ -41,7 +40,6 @@ final class DefinitionUpdate {
     private final DefinitionCopies copies;
     private final StorageLocator storage;
     private final LibvirtTakeover takeover;
-    private final Snapshot cluster;
     private final Map<String, UnaryOperator<DefinitionNotes>> notes = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
     private final List<String> adopted = new ArrayList<>();
@@ -54,7 +52,6 @@ final class DefinitionUpdate {
         this.hosts = hosts;
         this.copies = copies;
         this.storage = storage;
-        this.cluster = hosts.cluster.snapshot();
         this.takeover = new LibvirtTakeover(hosts, storage, state);
     }
 
