@@ -83,7 +83,8 @@ class AbortedMigrationIT {
                     cluster.host(cluster.where("big")), "abort big", "no outgoing migration");
             assertHelperRefuses(one, "abort vip", "not a VM of this cluster");
             assertHelperRefuses(one, "abort --help", "not a VM of this cluster");
-            assertHelperRefuses(one, "destroy big", "is not a request");
+            assertHelperRefuses(one, "reboot big", "is not a request");
+            assertHelperRefuses(one, "destroy 1 big", "is not the name of a leftover");
             assertHelperRefuses(one, "pause big soon", "not a number");
             assertHelperRefuses(one, "connect big elsewhere", "not a node of this cluster");
             assertEquals("ok", one.run(Systoled.asking("check 0 /etc/passwd")).strip());

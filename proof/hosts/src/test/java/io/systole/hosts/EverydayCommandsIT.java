@@ -97,13 +97,15 @@ class EverydayCommandsIT {
         Host home = cluster.host(cluster.where("vm2"));
         Host other = cluster.host(home.toString().equals("xen1") ? "xen2" : "xen1");
         String policy = "crm_attribute --name scheduling-policy --update ";
-        home.run(policy + "pacemaker");
+        // The migration is held for as long as three commands take.
+        String timeout = "crm_attribute --type op_defaults --name timeout ";
+        home.run(timeout + "--update 10min; " + policy + "pacemaker");
         try {
             cluster.untilIdle();
             // The second time the target still has the record of the first arrival.
             for (int round = 0; round < 2; round++) pinBackDuringMigration(home, other);
         } finally {
-            home.run("touch /shared/go; " + policy + "continuity");
+            home.run("touch /shared/go; " + policy + "continuity; " + timeout + "--delete");
             cluster.clearConstraints();
             cluster.untilIdle();
         }
