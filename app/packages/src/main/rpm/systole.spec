@@ -18,7 +18,7 @@ License: Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0 AND BSD-2-Clau
 # The libraries of the Java runtime are not offered to others. What is needed is named by file: the families' packages differ.
 AutoReqProv: no
 Requires: libc.so.6()(64bit), libpam.so.0()(64bit), libqb.so.100()(64bit)
-Requires: /usr/bin/awk, /usr/bin/cmp, /usr/bin/flock, /usr/bin/logger, /usr/bin/pgrep, coreutils, findutils, grep, sed
+Requires: /usr/bin/awk, /usr/bin/cmp, /usr/bin/flock, /usr/bin/kill, /usr/bin/logger, /usr/bin/pgrep, coreutils, findutils, grep, sed
 Recommends: curl
 Suggests: pacemaker
 
