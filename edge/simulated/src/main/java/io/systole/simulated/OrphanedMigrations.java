@@ -44,6 +44,7 @@ final class OrphanedMigrations {
                         && !isStalled
                         && isIntact(resource, source, target);
         var orphan = new Orphan(resource, source, target, isPostCopy);
+        // After the switch to post-copy the guest already runs on the target.
         if (isPostCopy) {
             running.migrate(resource, source, target);
             running.addPausedCopy(resource, source);
@@ -74,6 +75,7 @@ final class OrphanedMigrations {
             else running.removePausedCopy(resource, orphan.target);
         } else if (isComplete) running.removePausedCopy(resource, orphan.source);
         else if (running.runs(resource, orphan.target)) {
+            // The guest stops running, and its domain stays.
             running.crash(resource, orphan.target, time.now());
             running.addPausedCopy(resource, orphan.target);
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,7 +77,7 @@ class HypervisorKindTest {
         assertEquals("[]", unlisted.toString(), "ask for a GuestCapability, or list the place");
     }
 
-    private static TreeSet<String> places() throws IOException {
+    private static Set<String> places() throws IOException {
         var places = new TreeSet<String>();
         Path home = Path.of(System.getProperty("systole.home"));
         for (String top : List.of("core", "edge", "app"))

@@ -16,9 +16,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The results of one host's migration prechecks, as it publishes them in a private node attribute:
-/// `TIME REQUEST BOOT|web defines 123 www|web file-missing /srv/web.img|db,web unreachable xen2 TEXT|db unchecked files - TEXT`.
+/// `TIME REQUEST BOOT|web defines CHECKSUM DOMAIN|web file-missing /srv/web.img|db,web unreachable xen2 TEXT|db unchecked files - TEXT`.
 ///
 /// @param request the highest value of `HostSignals.CHECK_REQUEST` that the host had seen when it began the prechecks
+/// @param boot    an id that changes when the host reboots
 public record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult> results) {
     /// The longest time between two reports of a host.
     public static final Duration INTERVAL = Duration.ofMinutes(10);

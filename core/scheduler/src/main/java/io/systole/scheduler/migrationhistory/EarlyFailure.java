@@ -4,8 +4,8 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.MigrationReport;
 import java.util.List;
 
-/// Recognizes the errors with which libvirt refuses a migration before it copies anything. Errors that can also occur during the
-/// transfer, such as a lost connection, must not be listed here.
+/// Recognizes the errors with which libvirt refuses a migration before it copies anything. After these the guest is still on
+/// its source. Errors that can also occur during the transfer, such as a lost connection, must not be listed here.
 final class EarlyFailure {
     private static final List<String> ERRORS =
             List.of(
@@ -29,8 +29,8 @@ final class EarlyFailure {
 
     private EarlyFailure() {}
 
-    static boolean isReported(HistoryEntry departure) {
-        return departure.report().orElse(null) instanceof MigrationReport.Failed(_, var error)
+    static boolean isReported(HistoryEntry migrateTo) {
+        return migrateTo.report().orElse(null) instanceof MigrationReport.Failed(_, var error)
                 && ERRORS.stream().anyMatch(error::contains);
     }
 }

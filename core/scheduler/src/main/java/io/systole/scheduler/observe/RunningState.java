@@ -32,6 +32,7 @@ enum RunningState {
         };
     }
 
+    /// An offline node runs nothing, unless it is still to be fenced, or has left an unmanaged resource running.
     private static RunningState ofPrimitive(Situation situation, Primitive primitive) {
         var activity = situation.of(primitive);
         for (Node node : activity.active()) {
