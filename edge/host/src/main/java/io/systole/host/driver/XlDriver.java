@@ -98,7 +98,7 @@ final class XlDriver implements GuestDriver {
         Instant now = clock.instant();
         if (!disksAskedFor.containsAll(defined.keySet())
                 || Duration.between(disksAskedAt, now).abs().compareTo(DISKS_MAX_AGE) >= 0) {
-            disks = xl.disks();
+            disks = readDisks();
             disksAskedAt = now;
         }
         disksAskedFor = Set.copyOf(defined.keySet());
@@ -115,6 +115,15 @@ final class XlDriver implements GuestDriver {
                                 Optional.empty()));
         });
         return new Inspection(guests, Map.of());
+    }
+
+    private Map<String, List<String>> readDisks() throws IOException {
+        try {
+            return xl.disks();
+        } catch (IOException failure) {
+            if (HostSystem.isNotInstalled(failure)) return Map.of();
+            throw failure;
+        }
     }
 
     @Override

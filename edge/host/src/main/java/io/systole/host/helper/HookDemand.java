@@ -25,7 +25,7 @@ record HookDemand(LibvirtHook hook, LocalDefinitions definitions, Path root) {
     void update(ConfiguredVms cluster) throws IOException {
         boolean isCertain = true;
         for (Guest vm : cluster.all()) {
-            if (!vm.kind().has(GuestCapability.KEPT_STATE)) continue;
+            if (!vm.kind().needs(GuestCapability.KEPT_STATE)) continue;
             Optional<Definition> definition = readable(vm);
             isCertain &= definition.isPresent();
             if (definition.flatMap(Definition::stateCopy).isPresent()) {

@@ -11,6 +11,7 @@ import io.systole.host.ssh.SshHosts;
 import io.systole.model.GuestCapability;
 import io.systole.model.GuestKind;
 import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,21 +116,27 @@ class HelperServiceTest {
                                 agent, config, agent.equals("Xen") ? "xmfile" : "config", pairs));
     }
 
+    private Programs standIns() {
+        return (limit, command) ->
+                Programs.ofThisHost()
+                        .run(
+                                limit,
+                                Stream.concat(
+                                                Stream.of(
+                                                        "env",
+                                                        "PATH="
+                                                                + directory
+                                                                + ":"
+                                                                + System.getenv("PATH")),
+                                                command.stream())
+                                        .toList());
+    }
+
     private List<String> ask(String request) {
-        Programs programs =
-                (limit, command) ->
-                        Programs.ofThisHost()
-                                .run(
-                                        limit,
-                                        Stream.concat(
-                                                        Stream.of(
-                                                                "env",
-                                                                "PATH="
-                                                                        + directory
-                                                                        + ":"
-                                                                        + System.getenv("PATH")),
-                                                        command.stream())
-                                                .toList());
+        return ask(standIns(), request);
+    }
+
+    private List<String> ask(Programs programs, String request) {
         return new HelperService(
                         programs,
                         directory,
@@ -396,6 +403,33 @@ class HelperServiceTest {
                 .filter(it -> it.resource().equals(Optional.of("web")))
                 .map(ListedDomain::name)
                 .toList();
+    }
+
+    /// libvirt runs the hook however the agent reaches it.
+    @Test
+    void theHookStaysForEachVmThatMayHaveAStateCopy() throws Exception {
+        Path hook = host.file("etc/libvirt/hooks/qemu.d/systole", "");
+        assertTrue(hook.toFile().setExecutable(true));
+        Files.delete(config);
+        configure("VirtualDomain", "hypervisor", "qemu+tcp://localhost/system");
+        ask("check 0 web");
+        assertTrue(Files.exists(hook));
+        configure("Xen");
+        ask("check 0 web");
+        assertFalse(Files.exists(hook));
+    }
+
+    @Test
+    void aHostWithoutXlHasNoXenGuestsToInspect() throws Exception {
+        host.file("web.xml", XEN + "memory = 64\n");
+        configure("Xen");
+        Programs withoutXl =
+                (limit, command) -> {
+                    if (command.getFirst().equals("xl"))
+                        throw new ToolException(ToolException.Reason.NOT_INSTALLED, "no xl");
+                    return standIns().run(limit, command);
+                };
+        assertEquals(List.of("ok"), ask(withoutXl, "guests 0 web"));
     }
 
     @Test
