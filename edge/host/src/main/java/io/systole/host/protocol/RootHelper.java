@@ -16,9 +16,12 @@ public interface RootHelper {
     /// The helper's systemd unit.
     String SOCKET = "systole-helper.socket";
 
-    /// The next step if the helper can't reach a hypervisor.
+    /// The next step if the helper can't reach a hypervisor. On a Xen host `virsh` could start libvirt, which stops
+    /// `xendomains` and its guests.
     String ADVICE =
-            "As root, check `virsh list` or `xl list`, and `systemctl status " + SOCKET + "`.";
+            "Check `systemctl status "
+                    + SOCKET
+                    + "`, and as root `xl list` on a Xen host, or `virsh list` on any other.";
 
     /// Sends a line, and returns the raw answer. Its last line is `ok`, or the error.
     String ask(String request) throws IOException;
