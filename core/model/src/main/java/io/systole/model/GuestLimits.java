@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Tells an operator which [GuestCapability]s the VMs of one hypervisor lack, for `systole add` and `systole doctor`.
+/// The [GuestCapability]s that the VMs of one hypervisor lack, for `systole add` and `systole doctor`.
 public record GuestLimits(GuestKind kind, List<String> vms) {
     /// Returns one for each hypervisor of these VMs that lacks anything.
     public static List<GuestLimits> of(

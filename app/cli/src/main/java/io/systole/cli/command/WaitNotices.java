@@ -40,7 +40,7 @@ public final class WaitNotices {
                         .ifPresent(it -> err.println(HostSlowness.now().explain(it) + "."));
             }
         } catch (InterruptedException ended) {
-            // The command goes on without notices.
+            // The command continues without notices.
         }
     }
 

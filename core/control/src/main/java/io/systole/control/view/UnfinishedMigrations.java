@@ -144,7 +144,7 @@ public final class UnfinishedMigrations {
                 .filter(it -> it.task().equals(Task.START) || STEPS.contains(it.task()));
     }
 
-    /// Tells the moment between two steps from a migration that nothing continues, for example in maintenance mode.
+    /// Distinguishes the moment between two steps from a migration that nothing continues, for example in maintenance mode.
     private boolean hasNextStep(RecordedMigration migration) {
         return cluster.schedule().graph().steps().stream()
                 .flatMap(step -> step.resource().stream())

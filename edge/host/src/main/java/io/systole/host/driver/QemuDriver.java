@@ -163,7 +163,7 @@ final class QemuDriver extends LibvirtDriver {
                 .find();
     }
 
-    /// After an abort the agent's `virsh` tells the target, and waits half a minute for one that is lost. A target that is still a
+    /// After an abort the agent's `virsh` notifies the target, and waits half a minute for one that is lost. A target that is still a
     /// member must get that message, to remove its copy before it is probed. A lost one is fenced.
     private void endWaitForLostTarget(String resource, String domain)
             throws IOException, InterruptedException {

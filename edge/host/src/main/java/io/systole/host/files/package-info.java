@@ -1,4 +1,4 @@
-/// Access to this host's files and mounts that tells a missing file from an error, and survives a mount that hangs.
+/// Access to this host's files and mounts that distinguishes a missing file from an error, and survives a mount that hangs.
 @NullMarked
 package io.systole.host.files;
 
