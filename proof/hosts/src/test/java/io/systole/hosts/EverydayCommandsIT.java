@@ -29,9 +29,10 @@ class EverydayCommandsIT {
     @BeforeAll
     static void start() {
         cluster = ClusterSetup.textbook("xen1", "xen2").start();
+        // A test holds a migration for as long as three commands take, and `doctor` warns of one that has come near its timeout.
         cluster.add(
-                guest("vm1").withStopTimeout("180s"),
-                guest("vm2").withStopTimeout("180s"),
+                guest("vm1").withStopTimeout("180s").withTimeout("migrate_to", "10min"),
+                guest("vm2").withStopTimeout("180s").withTimeout("migrate_to", "10min"),
                 order("vm1", "vm2"));
         systole = CommandLine.on(cluster.host("xen1"));
     }
@@ -97,15 +98,13 @@ class EverydayCommandsIT {
         Host home = cluster.host(cluster.where("vm2"));
         Host other = cluster.host(home.toString().equals("xen1") ? "xen2" : "xen1");
         String policy = "crm_attribute --name scheduling-policy --update ";
-        // The migration is held for as long as three commands take.
-        String timeout = "crm_attribute --type op_defaults --name timeout ";
-        home.run(timeout + "--update 10min; " + policy + "pacemaker");
+        home.run(policy + "pacemaker");
         try {
             cluster.untilIdle();
             // The second time the target still has the record of the first arrival.
             for (int round = 0; round < 2; round++) pinBackDuringMigration(home, other);
         } finally {
-            home.run("touch /shared/go; " + policy + "continuity; " + timeout + "--delete");
+            home.run("touch /shared/go; " + policy + "continuity");
             cluster.clearConstraints();
             cluster.untilIdle();
         }

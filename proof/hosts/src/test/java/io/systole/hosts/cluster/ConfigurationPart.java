@@ -153,10 +153,14 @@ public record ConfigurationPart(String section, String xml, List<String> guests)
     }
 
     public ConfigurationPart withStopTimeout(String timeout) {
+        return withTimeout("stop", timeout);
+    }
+
+    public ConfigurationPart withTimeout(String action, String timeout) {
         return with(
                 "operations",
-                "<op id=\"%s-stop\" name=\"stop\" interval=\"0\" timeout=\"%s\"/>"
-                        .formatted(id(), timeout));
+                "<op id=\"%1$s-%2$s\" name=\"%2$s\" interval=\"0\" timeout=\"%3$s\"/>"
+                        .formatted(id(), action, timeout));
     }
 
     private ConfigurationPart with(String parent, String child) {
