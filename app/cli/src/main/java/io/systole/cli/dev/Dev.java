@@ -20,7 +20,8 @@ import java.util.List;
 
 /// `systole dev`: runs a simulated cluster in this process, for learning, practice and demonstrations.
 ///
-/// This class gives the simulation its real clock and its speed.
+/// This class parses the options, and connects a [DevSession] to the terminal and to the real clock. The "founding
+/// scenario" in the help text is the default [Example].
 public final class Dev extends Command {
     private static final String USUAL_PORT = "7410";
 
@@ -110,7 +111,7 @@ public final class Dev extends Command {
             throw new Failure(
                     Failure.USAGE,
                     (isServed ? "--serve" : "--interactive") + " has no JSON or YAML output.");
-        if (isServed && isMax())
+        if (isServed && isMaxSpeed())
             throw new Failure(Failure.USAGE, "With --serve, --speed needs a number, not 'max'.");
         var document = new DevCib(this).read();
         var session =
@@ -133,7 +134,7 @@ public final class Dev extends Command {
     }
 
     private ClockSpeed pace() {
-        if (isMax()) return new ClockSpeed.Max();
+        if (isMaxSpeed()) return new ClockSpeed.Max();
         try {
             int factor = Integer.parseInt(speed());
             if (factor > 0) return new ClockSpeed.Times(factor);
@@ -147,20 +148,20 @@ public final class Dev extends Command {
                         + "'");
     }
 
-    private boolean isMax() {
+    private boolean isMaxSpeed() {
         return speed().equals("max");
     }
 
     private String title() {
-        String what = new DevCib(this).title();
-        return "Systole · " + what + (isMax() ? "" : " · " + speed() + " times faster than life");
+        String cibTitle = new DevCib(this).title();
+        return "Systole · " + cibTitle + (isMaxSpeed() ? "" : " · " + speed() + " times faster than life");
     }
 
     // ---- The terminal.
 
     private View view() {
         if (layout.isData()) return View.NONE;
-        if (!isWatchedLive() || isMax()) return new PlainView(out());
+        if (!isWatchedLive() || isMaxSpeed()) return new PlainView(out());
         Terminal.printOnExit(LiveView.restoration());
         return new LiveView(out(), title(), Terminal.presentHeight());
     }
@@ -200,11 +201,11 @@ public final class Dev extends Command {
             Thread.ofPlatform().daemon().start(() -> editor.read(keyboard));
             return session.runInteractive(keyboard, false, editor::printAbove);
         }
-        Thread.ofVirtual().start(() -> listen(keyboard));
+        Thread.ofVirtual().start(() -> readStandardInput(keyboard));
         return session.runInteractive(keyboard, true, line -> out().println(line));
     }
 
-    private void listen(DevSession.Keyboard keyboard) {
+    private void readStandardInput(DevSession.Keyboard keyboard) {
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try {
             for (String line = in.readLine(); line != null; line = in.readLine())
@@ -212,6 +213,7 @@ public final class Dev extends Command {
         } catch (IOException _) {
             // A broken input counts as the end of the input.
         }
+        // A served cluster keeps running after the end of the input, for its web UI and API.
         if (serve.given().isEmpty()) keyboard.closed();
     }
 }

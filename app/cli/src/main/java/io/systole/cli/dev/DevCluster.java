@@ -29,10 +29,13 @@ import java.util.function.UnaryOperator;
 /// The simulated cluster of `systole dev`. It records events, and acts by itself in three ways: it makes the follow-up changes of
 /// operators' requests, reboots the hosts of a maintenance run, and balances the load.
 final class DevCluster {
+    /// The cluster does not count as idle if the scheduler has asked to run again within this time.
     private static final Duration SOON = Duration.ofMinutes(5);
 
     private final SimulatedCluster cluster;
     private final InjectedFaults faults = new InjectedFaults();
+
+    /// The hosts of a maintenance run that were booted again, and whose work is not yet recorded as done.
     private final Set<NodeName> rebooted = new HashSet<>();
     private final OperatedCluster operated;
 
@@ -94,12 +97,13 @@ final class DevCluster {
         followUp();
     }
 
+    /// Makes the changes that the cluster makes by itself, one at a time, for as long as it is idle and one is due.
     private void followUp() {
         while (cluster.isIdle() && (operated.followUp() || rebootDrainedHost() || balance()))
             cluster.runTo(now());
     }
 
-    /// @return whether `balance=auto` has requested a move
+    /// Requests the next move of `balance=auto`, and returns whether one was due and accepted.
     private boolean balance() {
         Optional<BalanceMove> move = dueMove();
         if (move.isEmpty()) return false;
@@ -111,7 +115,8 @@ final class DevCluster {
         return AutoBalance.isOn(cluster.document()) ? AutoBalance.due(view()) : Optional.empty();
     }
 
-    /// Reboots the host that a maintenance run has emptied.
+    /// Takes the next step in rebooting the host that a maintenance run has emptied: shuts the host down, boots it, or
+    /// records that its work is done.
     ///
     /// @return whether there was anything to do
     private boolean rebootDrainedHost() {

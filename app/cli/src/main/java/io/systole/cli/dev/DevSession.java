@@ -39,7 +39,8 @@ public final class DevSession {
         return MaintenanceSummary.of(dev, new Playback(dev, view, pace, clock).play());
     }
 
-    /// Serves the API and the web UI of the cluster while this thread advances its time.
+    /// Serves the API and the web UI of the cluster while this thread advances its time. The session then sleeps through a
+    /// [SharedCluster], which lets the server's threads use the cluster during the pauses.
     public DevServer serve(int port) {
         var shared = new SharedCluster(dev.cluster(), clock);
         clock = shared;
@@ -70,8 +71,8 @@ public final class DevSession {
     public MaintenanceSummary runInteractive(
             Keyboard keyboard, boolean isScript, Consumer<String> output)
             throws InterruptedException {
-        var partner = new InteractiveSession.SessionIo(keyboard::next, output, isScript);
-        return MaintenanceSummary.of(dev, new InteractiveSession(dev, partner, pace, clock).run());
+        var io = new InteractiveSession.SessionIo(keyboard::next, output, isScript);
+        return MaintenanceSummary.of(dev, new InteractiveSession(dev, io, pace, clock).run());
     }
 
     /// Returns the names of commands, hosts and resources, for tab completion.

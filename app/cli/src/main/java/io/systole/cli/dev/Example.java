@@ -6,6 +6,7 @@ import java.util.Optional;
 
 /// The example CIBs that are bundled for `systole dev --example`.
 public enum Example {
+    /// The default example: two hosts, and two VMs with an ordering between them.
     FOUNDING("founding", "the founding scenario"),
     OFFICE("office", "an office");
 

@@ -49,6 +49,8 @@ final class FaultCommands {
 
     private final SimulatedCluster cluster;
     private final InjectedFaults faults;
+
+    /// The command line: the name of the command, followed by its arguments.
     private final List<String> words;
 
     FaultCommands(DevCluster dev, List<String> words) {
@@ -68,17 +70,17 @@ final class FaultCommands {
                     case "kill-controller" -> killController(host(1));
                     case "fail" -> fail(resource());
                     case "lie" -> lie(resource());
-                    case "fail-stop" -> next(Task.STOP, new Fault.Fails(Done.NOTHING), "fail");
+                    case "fail-stop" -> faultInNext(Task.STOP, new Fault.Fails(Done.NOTHING), "fail");
                     case "fail-migration" -> failMigration(resource(), host(2), times(3));
                     case "set", "meta" -> set(resource());
-                    case "stall" -> next(Task.MIGRATE_TO, new Fault.Hangs(), "hang");
+                    case "stall" -> faultInNext(Task.MIGRATE_TO, new Fault.Hangs(), "hang");
                     case "half-migrate" ->
-                            next(
+                            faultInNext(
                                     Task.MIGRATE_TO,
                                     new Fault.Fails(Done.COPY_LEFT),
                                     "fail and leave a copy on its target");
                     case "lie-migration" ->
-                            next(
+                            faultInNext(
                                     Task.MIGRATE_TO,
                                     new Fault.Fails(Done.EVERYTHING),
                                     "arrive, and report a failure");
@@ -101,26 +103,26 @@ final class FaultCommands {
                             startByHand(name(1, "VM", cluster.resources().vms()), host(2));
                     case "destroy" -> destroy(name(1, "VM", cluster.resources().vms()), host(2));
                     case "false-alarm" ->
-                            monitor(
+                            faultInMonitor(
                                     cluster.resourceFaults()::falseAlarm,
                                     "say once that it does not run");
                     case "stall-monitor" ->
-                            monitor(
+                            faultInMonitor(
                                     it -> cluster.resourceFaults().hangMonitor(it, times(2)),
                                     "time out");
                     case "sicken" ->
-                            monitor(
+                            faultInMonitor(
                                     cluster.resourceFaults()::makeUnhealthy,
                                     "fail until it is restarted");
                     case "lose-service" ->
-                            service(
+                            changeService(
                                     cluster.services()::killInMigration,
                                     "will not survive its next migration");
                     case "break-service" ->
-                            service(
+                            changeService(
                                     cluster.services()::breakDown,
                                     "is down. Only a check will notice");
-                    case "repair-service" -> service(cluster.services()::repair, "is up");
+                    case "repair-service" -> changeService(cluster.services()::repair, "is up");
                     default -> null;
                 });
     }
@@ -134,6 +136,7 @@ final class FaultCommands {
         return name(1, "resource", cluster.resources().all());
     }
 
+    /// Returns the argument at this position, which must be one of the known names.
     private String name(int position, String kind, List<String> known) {
         if (position < words.size()) return ClusterCommand.known(kind, words.get(position), known);
         throw new Failure(Failure.USAGE, "Which %s? %s".formatted(kind, NameLookup.all(known)));
@@ -207,32 +210,35 @@ final class FaultCommands {
         return "The next monitor of " + resource + " will report a failure.";
     }
 
-    private String next(Task task, Fault fault, String what) {
+    /// Makes the resource's next stop or migration suffer the fault.
+    ///
+    /// @param effect completes the sentence "The next stop of web will …"
+    private String faultInNext(Task task, Fault fault, String effect) {
         faults.add(resource(), task, Optional.empty(), fault);
         return "The next %s of %s will %s."
-                .formatted(task == Task.STOP ? "stop" : "migration", resource(), what);
+                .formatted(task == Task.STOP ? "stop" : "migration", resource(), effect);
     }
 
-    private String monitor(Consumer<String> fault, String what) {
+    private String faultInMonitor(Consumer<String> fault, String effect) {
         if (cluster.running().host(resource()).isEmpty())
             return resource() + " does not run anywhere.";
         fault.accept(resource());
-        return "The monitor of %s will %s.".formatted(resource(), what);
+        return "The monitor of %s will %s.".formatted(resource(), effect);
     }
 
-    private String service(Consumer<String> change, String what) {
+    private String changeService(Consumer<String> change, String effect) {
         String vm = name(1, "VM", cluster.resources().vms());
         change.accept(vm);
-        return "The service in %s %s.".formatted(vm, what);
+        return "The service in %s %s.".formatted(vm, effect);
     }
 
     private String slow(int seconds) {
         var fault = new Fault.Slow(Duration.ofSeconds(seconds));
-        return next(Task.MIGRATE_TO, fault, "take " + seconds + " s longer");
+        return faultInNext(Task.MIGRATE_TO, fault, "take " + seconds + " s longer");
     }
 
     private String busy(int millis) {
-        return next(
+        return faultInNext(
                 Task.MIGRATE_TO,
                 new Fault.Busy(Duration.ofMillis(millis)),
                 "need a pause of " + millis + " ms");

@@ -27,6 +27,7 @@ final class InjectedFaults implements Faults {
         planned.add(new Planned(resource, task, target, fault));
     }
 
+    /// Removes the first queued fault that matches the call, and returns it.
     @Override
     public Optional<Fault> of(AgentCall call, NodeName host) {
         for (Iterator<Planned> all = planned.iterator(); all.hasNext(); ) {

@@ -37,14 +37,15 @@ final class InteractiveSession {
     private final SessionIo io;
     private final ClockSpeed pace;
     private final DevSession.Clock clock;
-    private int reported;
+    private int printedEvents;
 
     /// The deadline of the current wait; empty if the session is not waiting. No line is read during a wait.
-    private Optional<Instant> waiting;
+    private Optional<Instant> waitDeadline;
 
     /// Whether the wait lasts until its deadline even if the cluster is idle.
     private boolean isSleeping;
 
+    /// False once any wait has timed out before the cluster became idle.
     private boolean isSettled = true;
 
     InteractiveSession(DevCluster dev, SessionIo io, ClockSpeed pace, DevSession.Clock clock) {
@@ -53,13 +54,14 @@ final class InteractiveSession {
         this.io = io;
         this.pace = pace;
         this.clock = clock;
-        this.waiting = Optional.of(dev.now().plus(LONGEST_WAIT));
+        // The first line is read when the hosts have booted.
+        this.waitDeadline = Optional.of(dev.now().plus(LONGEST_WAIT));
     }
 
     MaintenanceDemo.Ending run() throws InterruptedException {
         io.output().accept("The hosts are starting. Type 'help' for a list of commands.");
         while (true) {
-            if (isWaiting()) {
+            if (continueWait()) {
                 advanceTime();
                 continue;
             }
@@ -78,12 +80,12 @@ final class InteractiveSession {
                             lines.forEach(io.output());
                             // A command that advanced the time has printed the events itself.
                             if (dev.now().isAfter(before))
-                                reported += dev.eventsAfter(reported).size();
-                            if (io.isScript() && !isBackground) await();
+                                printedEvents += dev.eventsAfter(printedEvents).size();
+                            if (io.isScript() && !isBackground) beginWait();
                         }
-                        case Interpreter.Reply.Wait() -> await();
+                        case Interpreter.Reply.Wait() -> beginWait();
                         case Interpreter.Reply.Pass(var time) -> {
-                            waiting = Optional.of(dev.now().plus(time));
+                            waitDeadline = Optional.of(dev.now().plus(time));
                             isSleeping = true;
                         }
                         case Interpreter.Reply.Quit() -> {
@@ -106,21 +108,23 @@ final class InteractiveSession {
         return new MaintenanceDemo.Ending(List.copyOf(blocked), isSettled);
     }
 
-    private void await() {
+    /// Suspends the reading of lines until the cluster is idle.
+    private void beginWait() {
         isSleeping = false;
-        waiting = Optional.of(dev.now().plus(LONGEST_WAIT));
+        waitDeadline = Optional.of(dev.now().plus(LONGEST_WAIT));
     }
 
-    private boolean isWaiting() {
-        if (waiting.isEmpty()) return false;
-        boolean isOver = !dev.now().isBefore(waiting.get());
+    /// Ends the current wait if it is over, and returns whether the session is still waiting.
+    private boolean continueWait() {
+        if (waitDeadline.isEmpty()) return false;
+        boolean isOver = !dev.now().isBefore(waitDeadline.get());
         if (!isSleeping && isOver) {
             isSettled = false;
             io.output().accept("The cluster has not become idle.");
         }
         if (isOver || (!isSleeping && (dev.isIdle() || isSwitchedOff())))
-            waiting = Optional.empty();
-        return waiting.isPresent();
+            waitDeadline = Optional.empty();
+        return waitDeadline.isPresent();
     }
 
     /// Returns whether no host is up, and none will boot by itself.
@@ -134,9 +138,9 @@ final class InteractiveSession {
     private void advanceTime() throws InterruptedException {
         switch (pace) {
             case ClockSpeed.Max() -> {
-                if (waiting.isEmpty()) clock.pause(Playback.FRAME);
-                else if (isSleeping && (isSwitchedOff() || dev.nextEvent().isAfter(waiting.get())))
-                    dev.runTo(waiting.get());
+                if (waitDeadline.isEmpty()) clock.pause(Playback.FRAME);
+                else if (isSleeping && (isSwitchedOff() || dev.nextEvent().isAfter(waitDeadline.get())))
+                    dev.runTo(waitDeadline.get());
                 else dev.step();
             }
             case ClockSpeed.Times times -> {
@@ -144,8 +148,8 @@ final class InteractiveSession {
                 dev.runTo(dev.now().plus(times.of(Playback.FRAME)));
             }
         }
-        var events = dev.eventsAfter(reported);
-        reported += events.size();
+        var events = dev.eventsAfter(printedEvents);
+        printedEvents += events.size();
         events.stream().map(PlainView::line).flatMap(String::lines).forEach(io.output());
     }
 }

@@ -68,6 +68,8 @@ final class Interpreter {
     }
 
     Reply reply(String line) {
+        // As in a shell, "#" begins a comment and quotes are removed. A leading "systole" is
+        // optional.
         List<String> typed =
                 WORD.matcher(line)
                         .results()
@@ -120,6 +122,8 @@ final class Interpreter {
         }
     }
 
+    /// Runs a `systole` command, and returns its output. It also records which drains were refused, because that affects
+    /// the exit code of the session.
     private String run(List<String> words) {
         var result = commands.run(words);
         String first = words.getFirst();

@@ -21,14 +21,14 @@ final class MaintenanceDemo {
     record Ending(List<String> blocked, boolean isSettled) {}
 
     private final DevCluster dev;
-    private final Instant latest;
+    private final Instant deadline;
     private final List<String> blocked = new ArrayList<>();
     private boolean hasBegun;
     private Optional<Ending> ending = Optional.empty();
 
     MaintenanceDemo(DevCluster dev) {
         this.dev = dev;
-        this.latest = dev.now().plus(LONGEST);
+        this.deadline = dev.now().plus(LONGEST);
     }
 
     Optional<Ending> ending() {
@@ -51,7 +51,7 @@ final class MaintenanceDemo {
 
     /// Starts, continues or ends the demo. Call it after each event.
     void advance() {
-        if (dev.now().isAfter(latest)) {
+        if (dev.now().isAfter(deadline)) {
             ending = Optional.of(new Ending(blocked, false));
             return;
         }
@@ -62,6 +62,7 @@ final class MaintenanceDemo {
             dev.change(document -> MaintenanceRun.begin(document, hosts));
             return;
         }
+        // The cluster is idle, so the run is either complete or stuck at its current host.
         Optional<NodeName> current = MaintenanceRun.current(dev.cluster().document());
         if (current.isEmpty()) ending = Optional.of(new Ending(blocked, true));
         else skip(current.get());

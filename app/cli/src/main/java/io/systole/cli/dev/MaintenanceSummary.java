@@ -56,7 +56,8 @@ public final class MaintenanceSummary {
         return vms.values().stream().mapToInt(ResourceCounters::crashes).sum();
     }
 
-    /// Returns the exit code of `systole dev`.
+    /// Returns the exit code of `systole dev`: 1 if a VM was stopped, ran twice or never ran; 12 if a host could not be
+    /// drained; 75 if the cluster did not become idle.
     public int exitCode() {
         if (stops() > 0 || twice() > 0 || !neverRan.isEmpty()) return 1;
         if (!ending.blocked().isEmpty()) return 12;
@@ -84,7 +85,7 @@ public final class MaintenanceSummary {
                                     measured.migrations(),
                                     measured.stops(),
                                     crashes,
-                                    words(measured.interruption())));
+                                    interruptionText(measured.interruption())));
         }
         lines.add("");
         lines.add(conclusion());
@@ -102,7 +103,7 @@ public final class MaintenanceSummary {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
-    private static String words(Duration interruption) {
+    private static String interruptionText(Duration interruption) {
         return interruption.isZero()
                 ? "none"
                 : String.format(Locale.ROOT, "%.1f s", interruption.toMillis() / 1000.0);

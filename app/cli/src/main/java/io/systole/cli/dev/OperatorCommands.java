@@ -62,6 +62,7 @@ final class OperatorCommands {
         return new Result(exitCode, text.toString());
     }
 
+    /// Refuses what is unavailable in the simulation, presets the session's options, and then runs the command.
     private static int execute(ParseResult parsed) {
         CommandLine line = parsed.asCommandLineList().getLast();
         for (String word : UNAVAILABLE)
@@ -80,7 +81,8 @@ final class OperatorCommands {
                 case "--no-wait" -> {
                     if (!WAITING.contains(line.getCommandName())) option.setValue(true);
                 }
-                // A fencing is always waited for. The timeout of a check is a setting of the VM.
+                // A command that does wait, such as a fencing, gets a time limit so that the prompt
+                // returns. For `check` the option is a setting of the VM, so it is left alone.
                 case "--timeout" -> {
                     if (option.getValue() == null && !line.getCommandName().equals("check"))
                         option.setValue(line.getCommandName().equals("balance") ? "2h" : "10m");

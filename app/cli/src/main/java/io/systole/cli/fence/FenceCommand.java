@@ -42,7 +42,7 @@ public final class FenceCommand extends ClusterCommand {
     }
 
     /// Lists the outages without reasons, because the fencing itself is the reason for each.
-    private static String describe(ImpactReport impact) {
+    private static String outageLines(ImpactReport impact) {
         if (impact.outages().isEmpty()) return "Nothing is interrupted.";
         return impact.outages().stream()
                 .map(it -> ImpactText.what(it) + ".")
@@ -63,11 +63,11 @@ public final class FenceCommand extends ClusterCommand {
             print(
                     change.format.render(
                             () -> PlanReport.of(cluster.snapshot(), lost),
-                            () -> describe(impact) + "\n"));
+                            () -> outageLines(impact) + "\n"));
             return impact.outages().isEmpty() ? ExitCodes.LIVE : ExitCodes.OUTAGE;
         }
         var execution = new RequestExecution(cluster, change, this);
-        execution.print(describe(impact));
+        execution.print(outageLines(impact));
         execution.agree(impact.outages().stream().map(Outage::resource).toList());
         new FencingExecution(cluster, change, execution)
                 .fence(target, off.isGiven() ? FenceAction.OFF : FenceAction.REBOOT);

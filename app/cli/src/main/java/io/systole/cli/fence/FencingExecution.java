@@ -47,10 +47,12 @@ final class FencingExecution {
         Instant deadline = options.deadline(began);
         Cluster backend = cluster.cluster();
         backend.checkMayChange();
+        // The fencer's history also lists earlier fencings of the host. This fencing is the entry
+        // that was not there before.
         Predicate<PastFencing> isNew =
                 switch (backend.fencings()) {
                     case Reported.Known(var before) -> it -> !before.contains(it);
-                    // A fallback only, because the hosts' clocks may differ.
+                    // Times are compared only as a fallback: the hosts' clocks may differ.
                     case Reported.Unknown(_) ->
                             it -> !it.at().isBefore(began.truncatedTo(ChronoUnit.SECONDS));
                 };
@@ -61,13 +63,13 @@ final class FencingExecution {
                     .ifRefused(reason -> fail(host, reason));
             execution
                     .watcher()
-                    .until(_ -> ended(host, isNew).isPresent() ? done() : underWay(), deadline);
+                    .until(_ -> pollResult(host, isNew).isPresent() ? done() : underWay(), deadline);
             PastFencing fencing =
-                    ended(host, isNew)
+                    pollResult(host, isNew)
                             .orElseThrow(() ->
                                     new Failure(
                                             Failure.TIMEOUT,
-                                            "Timed out. " + MEANWHILE + devices(host)));
+                                            "Timed out. " + MEANWHILE + deviceAdvice(host)));
             if (!fencing.worked()) fail(host, "no fence device could do it");
             Duration took = Duration.between(began, cluster.now());
             var recovery =
@@ -84,10 +86,10 @@ final class FencingExecution {
 
     private void fail(NodeName host, String reason) {
         throw new Failure(
-                ExitCodes.FAILED, "The host could not be fenced: " + reason + devices(host));
+                ExitCodes.FAILED, "The host could not be fenced: " + reason + deviceAdvice(host));
     }
 
-    private String devices(NodeName host) {
+    private String deviceAdvice(NodeName host) {
         List<String> devices = FenceDevices.reaching(cluster.document(), host);
         return devices.isEmpty()
                 ? "\nNo fence device is configured for %s.".formatted(host)
@@ -103,8 +105,9 @@ final class FencingExecution {
         return new Progress.UnderWay("");
     }
 
-    /// Returns the record of this fencing once it has appeared in the fencer's history.
-    private Optional<PastFencing> ended(NodeName host, Predicate<PastFencing> isNew) {
+    /// Returns the record of this fencing once it has appeared in the fencer's history. If the history can't be read, each
+    /// cause is printed once.
+    private Optional<PastFencing> pollResult(NodeName host, Predicate<PastFencing> isNew) {
         Reported<List<PastFencing>> history = cluster.cluster().fencings();
         history.whyUnknown()
                 .filter(reportedCauses::add)

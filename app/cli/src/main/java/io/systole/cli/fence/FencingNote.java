@@ -31,12 +31,13 @@ final class FencingNote implements AutoCloseable {
                 });
     }
 
-    /// A fencing does not wait for migrations.
+    /// Changes the CIB at once, because a fencing must not wait for running migrations.
     private ClusterReply change(UnaryOperator<Element> note) {
         Element document = cluster.document();
         return cluster.changeAtOnce(document, note.apply(document));
     }
 
+    /// Removes the reason, unless the host is drained: a drain keeps its reason in the same node attribute.
     @Override
     public void close() {
         if (isNoted && !Drain.isOn(cluster.document(), host))

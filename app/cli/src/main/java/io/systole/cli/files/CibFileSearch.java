@@ -28,10 +28,15 @@ import org.tukaani.xz.XZInputStream;
 /// reported, and the search continues.
 public final class CibFileSearch {
     private static final int LOOKAHEAD = 64 * 1024;
+
+    /// The number of bytes that [#onlyBeginnings] delivers.
     private static final int BEGINNING = 2048;
     private static final String CUT_OFF = "it is truncated. Copy the whole file again.";
     private static final Pattern SAVED_INPUT =
             Pattern.compile("pe-(input|warn|error)-\\d+(\\.(raw|xml))?(\\.(bz2|gz|xz|zst))?");
+
+    /// The names of other files that may be a CIB or contain one. A file with such a name is still skipped unless a CIB
+    /// begins within its first [#LOOKAHEAD] bytes.
     private static final Pattern WORTH_OPENING =
             Pattern.compile(
                     "(?i).*cib.*|ha\\.txt|.*\\.(xml|tar|tgz|tbz2?|txz|zip)(\\.(gz|bz2|xz|zst))?");
@@ -131,9 +136,9 @@ public final class CibFileSearch {
             case XZ -> unpack(Xz.unpacking(in), name, depth);
             case ZSTD ->
                     throw new IOException("it is compressed by zstd. Unpack it first: zstd -d");
-            case TAR, GNU_TAR -> entries(new TarArchiveInputStream(in), name, depth);
-            case ZIP -> entries(new ZipArchiveInputStream(in, "UTF-8", true, true), name, depth);
-            case PLAIN -> text(in, name);
+            case TAR, GNU_TAR -> readArchive(new TarArchiveInputStream(in), name, depth);
+            case ZIP -> readArchive(new ZipArchiveInputStream(in, "UTF-8", true, true), name, depth);
+            case PLAIN -> deliverText(in, name);
         }
     }
 
@@ -151,7 +156,7 @@ public final class CibFileSearch {
         }
     }
 
-    private void entries(ArchiveInputStream<?> archive, String name, int depth) throws IOException {
+    private void readArchive(ArchiveInputStream<?> archive, String name, int depth) throws IOException {
         try (archive) {
             for (ArchiveEntry entry = archive.getNextEntry();
                     entry != null;
@@ -166,9 +171,10 @@ public final class CibFileSearch {
                                         .replaceFirst("^\\.?/", "")
                                         .replaceAll("\\p{Cc}", "?");
                 var content = budget.counting(archive);
-                if (isWithin(searchRoot, member)
-                        || (isWithin(member, searchRoot) && isCandidate(member)))
-                    member(content, member, depth + 1);
+                // The user's path may continue inside this archive.
+                boolean isOnGivenPath = isWithin(searchRoot, member);
+                if (isOnGivenPath || (isWithin(member, searchRoot) && isCandidate(member)))
+                    readMember(content, member, depth + 1);
                 // A zip stream also decompresses what it skips, so that must be counted too.
                 if (archive instanceof ZipArchiveInputStream)
                     content.transferTo(OutputStream.nullOutputStream());
@@ -176,7 +182,8 @@ public final class CibFileSearch {
         }
     }
 
-    private void member(InputStream content, String name, int depth) throws IOException {
+    /// Reads one member of an archive. A damaged member is only reported, but a spent budget ends the whole archive.
+    private void readMember(InputStream content, String name, int depth) throws IOException {
         try {
             read(content, name, depth);
         } catch (UnpackingBudget.Spent failure) {
@@ -186,9 +193,11 @@ public final class CibFileSearch {
         }
     }
 
-    private void text(BufferedInputStream in, String name) throws IOException {
+    private void deliverText(BufferedInputStream in, String name) throws IOException {
+        // The user's path continues below this plain file, as in cib.xml/more.
         if (name.length() < searchRoot.length())
             throw new IOException("it is not a directory or archive");
+        // A file that the user has not named is skipped silently if it contains no CIB.
         if (!name.equals(searchRoot) && !isSavedInput(name)) {
             in.mark(LOOKAHEAD);
             if (!PastedCib.hasStart(in.readNBytes(LOOKAHEAD))) return;

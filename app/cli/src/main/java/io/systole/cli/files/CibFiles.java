@@ -79,7 +79,8 @@ public final class CibFiles {
         return text;
     }
 
-    /// Parses the text as a CIB, or throws a [Failure] that lists all its problems.
+    /// Parses the text as a CIB, or throws a [Failure] that lists all its problems. If the text is not XML as a whole, such
+    /// as a mail, the CIB within it is parsed.
     public static Element parse(SearchResult.Text text, Limits limits, PrintWriter notes) {
         var parsed =
                 XmlTreeReader.parse(new ByteArrayInputStream(text.bytes()), text.name(), limits);

@@ -19,6 +19,7 @@ public final class NewestCibSelector {
     private enum Kind {
         WITHOUT_STATUS,
         SAVED_INPUT,
+        /// A CIB with a status that is not a saved input, such as the output of `cibadmin --query`.
         WHOLE
     }
 
@@ -32,6 +33,7 @@ public final class NewestCibSelector {
     private Optional<SearchResult.Text> best = Optional.empty();
     private @Nullable Rank bestRank;
 
+    /// Returns a search that passes each file it finds to this selector.
     public CibFileSearch within(Limits limits) {
         return new CibFileSearch(limits, this::mayWin, this::offer);
     }
@@ -45,6 +47,7 @@ public final class NewestCibSelector {
         return List.copyOf(unreadable);
     }
 
+    /// Returns whether the file is worth opening. A saved input can't beat a `WHOLE` CIB, and a report may have thousands.
     private boolean mayWin(String name) {
         return best.isEmpty()
                 || !CibFileSearch.isSavedInput(name)
@@ -79,6 +82,7 @@ public final class NewestCibSelector {
                                         new ByteArrayInputStream(
                                                 file.bytes(), start, text.length() - start))
                                 .orElse(Element.of("cib")));
+        // A truncated file ranks as low as one without a status.
         if (!text.contains("<node_state") || !text.contains("</cib>"))
             return new Rank(Kind.WITHOUT_STATUS, version);
         return new Rank(

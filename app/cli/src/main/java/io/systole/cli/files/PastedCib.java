@@ -25,6 +25,7 @@ public record PastedCib(byte[] bytes, int firstLine, int lastLine) {
         String text = new String(written, ISO_8859_1);
         var start = START.matcher(text);
         if (!start.find() || hasSeveral(text)) return Optional.empty();
+        // If the text begins as XML, keep that beginning, which may be an XML declaration.
         int from = text.startsWith("<") ? 0 : start.start();
         int end = text.indexOf(END, from);
         int to = end < 0 ? text.length() : end + END.length();
@@ -32,8 +33,10 @@ public record PastedCib(byte[] bytes, int firstLine, int lastLine) {
         String after = text.substring(to).strip();
         if (before.isBlank() && (after.isEmpty() || after.startsWith("<"))) return Optional.empty();
         String document = text.substring(from, to);
+        // Remove the "> " with which a mail quotes each line.
         String quote = before.substring(before.lastIndexOf('\n') + 1).stripTrailing();
         if (quote.matches("[> ]++")) document = document.replace("\n" + quote, "\n");
+        // Empty lines replace the skipped text, so that errors name the original line numbers.
         int skipped = lineBreaks(before);
         return Optional.of(
                 new PastedCib(

@@ -11,6 +11,10 @@ import java.util.regex.Pattern;
 public final class WrongInputDetector {
     private static final int HEAD = 16 * 1024;
 
+    /// How to recognize the output of a tool.
+    ///
+    /// @param lineStart a regular expression for the beginning of a typical line
+    /// @param command the command that prints the CIB, for the users of that tool
     private record Sign(String tool, String lineStart, String command) {
         boolean isIn(String head) {
             return Pattern.compile("(?m)^[> \\t]*+(" + lineStart + ")").matcher(head).find();
@@ -42,6 +46,7 @@ public final class WrongInputDetector {
                     file,
                     "it contains several CIBs",
                     "Put the one that you mean into a file of its own.");
+        // Quoted-printable encodes "=" as "=3D", and each CIB has the attribute epoch.
         if (text.contains("epoch=3D"))
             return problem(
                     file,

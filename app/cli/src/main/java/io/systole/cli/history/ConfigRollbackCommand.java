@@ -47,6 +47,8 @@ final class ConfigRollbackCommand extends ClusterCommand {
                 ConfigurationDifference.between(
                         present, request.in(present, cluster.now()), source.disclosure()))
             execution.print(line);
+        // A rollback is confirmed even if it interrupts nothing. An objection means that there is
+        // nothing to change.
         boolean needsConfirmation =
                 !change.plan.isGiven()
                         && !change.yes.isGiven()

@@ -74,6 +74,8 @@ public final class HistoryCommand extends ClusterCommand {
                         && history.alarms().isEmpty()
                         && history.failedChecks().isEmpty()
                         && history.followedDisks().isEmpty();
+        // The name is validated only if nothing was found, because the history may be about a VM
+        // that has since been removed.
         if (isEmpty) name.given().ifPresent(it -> requireKnown(it, decisions.document()));
         var text = new HistoryText(zone);
         out().print(

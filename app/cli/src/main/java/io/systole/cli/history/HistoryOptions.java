@@ -63,11 +63,11 @@ final class HistoryOptions {
     /// rights.
     private JournalHistory journal(Supplier<Reported<List<PastFencing>>> fencer) {
         Path directory = journal.given().orElse(Journal.DEFAULT_DIRECTORY).toAbsolutePath();
-        boolean isRead =
+        boolean readsFiles =
                 isJournalNamed() || AccessRights.isSuperuser(System.getProperty("user.name"));
         return new JournalHistory(
                 directory,
-                isRead ? new JournalReader(directory) : new JournalCopy(HistoryOptions::fromDaemon),
+                readsFiles ? new JournalReader(directory) : new JournalCopy(HistoryOptions::fromDaemon),
                 disclosure(),
                 fencer);
     }

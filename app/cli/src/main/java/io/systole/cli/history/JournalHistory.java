@@ -29,6 +29,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Reconstructs past decisions and configurations from a host's journal, for `systole history` and `systole config`.
+///
+/// A *movement* is what one decision did to one resource, such as a migration or a restart.
+///
+/// @param directory the journal's directory, which must exist
+/// @param disclosure whether secrets are shown or masked
+/// @param fencer supplies the fencer's history, which is not in the journal
 record JournalHistory(
         Path directory,
         PastCibs journal,

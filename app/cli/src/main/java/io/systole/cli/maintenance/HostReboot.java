@@ -17,6 +17,9 @@ import java.util.function.UnaryOperator;
 
 /// Runs the work on a drained host and reboots it, for `systole maintenance run --reboot`. When the host is back with a new boot
 /// id, the cluster refills it (migrates its VMs back), even if this command has ended by then.
+///
+/// A *boot id* identifies one boot of a host; `systoled` publishes it with its prechecks. [MaintenanceRun] describes the
+/// states of the whole run.
 record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName host) {
     /// How long a host may take to begin its shutdown after a command whose result is unclear.
     private static final Duration GOING_DOWN = Duration.ofSeconds(30);
@@ -33,6 +36,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
 
     /// Runs the work, then reboots the host. Returns empty once the host is going down, or else the reason for the failure.
     Optional<HostWork.Unfinished> after(HostWork work) throws InterruptedException {
+        // An earlier command may already have done the work and begun the reboot.
         Optional<String> former = MaintenanceRun.formerBoot(cluster.document(), host);
         if (former.isPresent() && isLeaving(cluster.view(), former.get())) return Optional.empty();
         Optional<String> known = cluster.cluster().prechecks().boot(host);
@@ -51,6 +55,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
                                 : MaintenanceRun.working(document, host));
         if (refused.isPresent()) return refused;
         Optional<HostWork.Unfinished> unfinished = work.on(host);
+        // A lost ssh connection is no failure if the work has itself rebooted the host.
         if (unfinished.isPresent() && !(unfinished.get().mayBeReboot() && leavesSoon(boot)))
             return unfinished;
         refused =
@@ -59,6 +64,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
         return refused.isPresent() ? refused : reboot(boot, isThisHost);
     }
 
+    /// Reboots the host, unless the work has done that already or the shutdown would now do harm.
     private Optional<HostWork.Unfinished> reboot(String boot, boolean isThisHost)
             throws InterruptedException {
         boolean isNewBoot =
@@ -82,6 +88,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
                                 ? " This command ends with it. The cluster refills the host when it is back: systole maintenance status"
                                 : ""));
         Optional<String> refusal = cluster.cluster().reboot(host).refusal();
+        // The reboot command may report an error although the host does go down.
         return refusal.isEmpty() || leavesSoon(boot)
                 ? Optional.empty()
                 : HostWork.failed(

@@ -22,15 +22,20 @@ record HostWork(Optional<String> command, boolean reboots) {
 
     /// The reason why the work was not completed.
     ///
+    /// @param how         the remark to record for the host in the CIB: failed or interrupted
     /// @param mayBeReboot the command has lost its connection, as `ssh` does when the host reboots
     record Unfinished(Remark how, String sentence, boolean mayBeReboot) {}
 
+    /// Creates the work for a command that waits for it. Manual work is refused without a terminal at which to confirm it.
     static HostWork of(Optional<String> command, boolean reboots) {
         if (command.isEmpty() && !reboots && !Terminal.isInteractive())
             throw new Failure(Failure.USAGE, "Without a terminal, --work COMMAND is needed.");
         return new HostWork(command, reboots);
     }
 
+    /// Returns the options to store with the run in the CIB.
+    ///
+    /// @param hasCommand whether this `systole` process holds the [RunLease], by which the cluster notices its end
     RunOptions runOptions(boolean hasCommand) {
         return new RunOptions(reboots, command.isPresent(), hasCommand);
     }

@@ -48,13 +48,15 @@ final class MaintenanceActionCommand extends ClusterCommand {
     public Integer call() {
         var cluster = connect();
         var requests = new MaintenanceRequests(cluster, reason.given());
-        if (plan.isGiven()) return show(requests.plan(action));
+        if (plan.isGiven()) return showPlan(requests.plan(action));
         requests.make(action).ifPresent(MaintenanceRunCommand::fail);
         requests.status().forEach(out()::println);
         return CommandLine.ExitCode.OK;
     }
 
-    private int show(ChangePlan change) {
+    /// Prints the plan for `--plan`, and returns the exit code. Only `skip` moves VMs: it refills the current host, and the
+    /// run continues with the waiting ones.
+    private int showPlan(ChangePlan change) {
         Snapshot after = change.before().with(change.changed());
         var run = MaintenanceRun.of(after.document());
         if (run.isEmpty()) MaintenanceRunCommand.fail(MaintenanceRequests.NO_RUN);
@@ -71,7 +73,8 @@ final class MaintenanceActionCommand extends ClusterCommand {
         if (action == Action.SKIP && run.containsValue(MaintenanceRun.State.WAITING)) {
             RunPlan rest = RunPlan.ofRest(after);
             rest.lines(display.display()).forEach(out()::println);
-            // A failed precheck alone does not stop a run that has begun.
+            // Plan as if forced, because a failed precheck alone does not stop a run that has
+            // begun.
             Optional<String> obstacle = new RunPlan(rest.turns(), true).obstacle();
             obstacle.ifPresent(out()::println);
             exitCode =

@@ -33,12 +33,16 @@ import picocli.CommandLine;
 /// [HostWork] on it, and undrains it so that its VMs migrate back.
 ///
 /// Several drivers may run at once: the progress is stored in the CIB, and only one of two concurrent changes is accepted.
+///
+/// [MaintenanceRun] describes the states of a run.
 final class MaintenanceDriver {
 
     private final OperatedCluster cluster;
     private final RequestExecution execution;
     private final ChangeOptions options;
     private final HostWork work;
+
+    /// The host whose work is in progress. The shutdown hook reads it after Ctrl-C.
     private volatile Optional<NodeName> workedOn = Optional.empty();
 
     MaintenanceDriver(
@@ -60,6 +64,8 @@ final class MaintenanceDriver {
         execution.agree(plan.interrupted(run));
     }
 
+    /// Submits the run, follows it until it ends or needs the operator, and returns the exit code.
+    ///
     /// @param request begins or resumes the run; returns the reason if that is refused
     int drive(RunPlan accepted, BiFunction<RunPlan, RunOptions, Optional<String>> request)
             throws InterruptedException {
@@ -89,17 +95,10 @@ final class MaintenanceDriver {
     }
 
     private int follow(Instant deadline) throws InterruptedException {
-        var follower = execution.watcher();
-        try (var _ =
-                new InterruptMessage(
-                        continuationMessage(),
-                        () ->
-                                workedOn.filter(host ->
-                                                MaintenanceRun.formerBoot(cluster.document(), host)
-                                                        .isEmpty())
-                                        .ifPresent(host -> remark(host, Remark.INTERRUPTED)))) {
+        var watcher = execution.watcher();
+        try (var _ = new InterruptMessage(continuationMessage(), this::recordInterruptedWork)) {
             while (true) {
-                Progress progress = follower.until(this::untilWork, deadline);
+                Progress progress = watcher.until(this::untilWork, deadline);
                 Optional<String> paused = MaintenanceText.unhealthy(cluster.document());
                 if (paused.isPresent()) {
                     execution.print(paused.get());
@@ -113,6 +112,7 @@ final class MaintenanceDriver {
                     execution.print(sentence);
                     return ExitCodes.MUST_STAY_ON;
                 }
+                // The run has paused, because the next drain lacks consent for an interruption.
                 if (progress instanceof Progress.Done
                         && MaintenanceText.unaccepted(cluster.document()).isPresent()) {
                     planAgain();
@@ -125,11 +125,18 @@ final class MaintenanceDriver {
                 }
                 if (progress instanceof Progress.UnderWay) return timeIsUp();
                 if (!runWork(host.orElseThrow())) return ExitCodes.FAILED;
-                if (follower.until(view -> rejoinProgress(view, host.get()), deadline)
+                if (watcher.until(view -> rejoinProgress(view, host.get()), deadline)
                         instanceof Progress.UnderWay) return timeIsUp();
                 undrain(host.get());
             }
         }
+    }
+
+    /// Records in the CIB that the work was interrupted, unless the run awaits the host's reboot. That reboot may be
+    /// what ends this command.
+    private void recordInterruptedWork() {
+        workedOn.filter(host -> MaintenanceRun.formerBoot(cluster.document(), host).isEmpty())
+                .ifPresent(host -> recordRemark(host, Remark.INTERRUPTED));
     }
 
     /// Runs the work and returns whether it was completed. Unfinished work is recorded in the CIB.
@@ -142,7 +149,7 @@ final class MaintenanceDriver {
                         ? new HostReboot(cluster, execution, host).after(work)
                         : work.on(host);
         unfinished.ifPresent(it -> {
-            remark(host, it.how());
+            recordRemark(host, it.how());
             execution.print(
                     "%s %s stays empty.\nTo repeat it: %s\nTo skip it: systole maintenance skip"
                             .formatted(it.sentence(), host, work.resumption()));
@@ -151,7 +158,7 @@ final class MaintenanceDriver {
         return unfinished.isEmpty();
     }
 
-    private synchronized void remark(NodeName host, Remark remark) {
+    private synchronized void recordRemark(NodeName host, Remark remark) {
         cluster.change(document -> MaintenanceRun.remarked(document, host, remark))
                 .ifRefused(refusal ->
                         execution.print("That could not be noted in the cluster: " + refusal));
@@ -182,14 +189,15 @@ final class MaintenanceDriver {
         if (!RunOptions.pausedFor(view.document()).isEmpty()) return new Progress.Done("");
         var run = MaintenanceRun.of(view.document());
         Optional<NodeName> current = MaintenanceRun.current(view.document());
-        Optional<NodeName> needed =
+        // An empty host is not worked on if its shutdown would do harm, such as losing the quorum.
+        Optional<NodeName> mustStayOn =
                 current.filter(host ->
                                 view.host(host) instanceof HostState.Empty
                                         || hostReadyForWork(view).isPresent())
                         .filter(host -> !view.shutdown(host).isHarmless());
-        if (needed.isPresent())
+        if (mustStayOn.isPresent())
             return new Progress.MustStayOn(
-                    ShutdownText.ofEmpty(needed.get(), view.shutdown(needed.get()))
+                    ShutdownText.ofEmpty(mustStayOn.get(), view.shutdown(mustStayOn.get()))
                             + "\nThen: "
                             + work.resumption());
         if (hostReadyForWork(view).isPresent()) return new Progress.Done("");
@@ -207,7 +215,7 @@ final class MaintenanceDriver {
                 : new Progress.Done("The maintenance run is complete.");
     }
 
-    /// Returns whether the host is back in the cluster; after the work it may still be booting.
+    /// Returns `Done` once the host is back in the cluster, or was skipped. After the work it may still be booting.
     private Progress rejoinProgress(ClusterView view, NodeName host) {
         if (MaintenanceRun.of(view.document()).get(host) == State.SKIPPED)
             return new Progress.Done("");

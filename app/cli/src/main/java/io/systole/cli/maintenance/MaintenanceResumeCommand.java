@@ -35,6 +35,8 @@ final class MaintenanceResumeCommand extends ClusterCommand {
         var requests = new MaintenanceRequests(cluster, change.reason.given());
         RunOptions runOptions = RunOptions.of(cluster.document());
         boolean reboots = reboot.isGiven() || runOptions.reboots();
+        // `HostWork.of` requires a terminal for manual work, which --no-wait and --plan never
+        // reach.
         var hostWork =
                 change.noWait.isGiven() || change.plan.isGiven()
                         ? new HostWork(work.given(), reboots)

@@ -74,6 +74,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
             print(change.format.render(plan::reports));
             return ExitCodes.of(plan.verdict());
         }
+        // `HostWork.of` requires a terminal for manual work, which --no-wait never reaches.
         var hostWork =
                 change.noWait.isGiven()
                         ? new HostWork(work.given(), reboot.isGiven())
@@ -114,6 +115,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
         return names;
     }
 
+    /// Refuses if a host has not reported the id of its current boot, because a reboot is recognized only by a new id.
     private static void requireBootIds(OperatedCluster cluster, List<NodeName> names) {
         HostPrechecks prechecks = cluster.cluster().prechecks();
         for (NodeName host : names)

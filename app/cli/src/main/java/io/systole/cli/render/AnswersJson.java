@@ -23,6 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Converts the answers to `--why` and `--why-not`, and the scores of nodes, for the JSON output of `systole simulate`.
+///
+/// The names of the members are part of the schema in `docs/reference/simulate-json.md`, and so may differ from the names
+/// in the code. An *obstacle* is a [Reason], a *remedy* is a [Fix], and a *weight* is one contribution to a score.
 final class AnswersJson {
     private AnswersJson() {}
 
@@ -58,23 +61,23 @@ final class AnswersJson {
         map.put("node", choice.place());
         map.put(
                 "nodes",
-                choice.standings().stream().map(it -> standing(choice.resource(), it)).toList());
+                choice.standings().stream().map(it -> nodeRating(choice.resource(), it)).toList());
         return map;
     }
 
-    private static Map<String, Object> standing(String resource, NodeRating rating) {
+    private static Map<String, Object> nodeRating(String resource, NodeRating rating) {
         var map = new LinkedHashMap<String, Object>();
         map.put("node", rating.node());
         map.put("chosen", rating.chosen());
         map.put("score", rating.score().points());
         map.put("contributions", value(rating.weights()));
-        var untried =
+        var hint =
                 Optional.of(
                         "`--why-not %s=%s` tries what would change it."
                                 .formatted(resource, rating.node()));
         map.put(
                 "obstacles",
-                rating.obstacles().stream().map(it -> obstacle(it.reason(), untried)).toList());
+                rating.obstacles().stream().map(it -> obstacle(it.reason(), hint)).toList());
         return map;
     }
 
@@ -107,6 +110,7 @@ final class AnswersJson {
         return Cause.reasons(causes).stream().map(it -> obstacle(it, advice)).toList();
     }
 
+    /// Converts a reason by reflection: its `kind` is the name of its record, and its components become members.
     private static Map<String, Object> obstacle(Reason obstacle, Optional<String> advice) {
         var map = new LinkedHashMap<String, Object>();
         map.put("kind", dashed(obstacle.getClass().getSimpleName()));

@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /// Converts the result of `systole audit` to maps for JSON and YAML output.
+///
+/// `dangers` are risks in the present state, such as a missing quorum. `trials` are the simulated events: the drain, loss
+/// and return of each host. `findings` are the unexpected interruptions in these trials, grouped by root cause.
 public final class AuditJson {
     private AuditJson() {}
 

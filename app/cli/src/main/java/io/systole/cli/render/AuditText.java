@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 
 /// Formats the result of `systole audit` as text: the verdict, the dangers, a row for each host, and then the problems with their
 /// fixes, worst first.
+///
+/// A *danger* is a risk in the present state, such as a missing quorum. A *trial* is one simulated drain, loss or return of
+/// a host, and a *problem* is an unexpected interruption in the trials.
 public final class AuditText {
     private static final int MOST_PROBLEMS = 10;
 

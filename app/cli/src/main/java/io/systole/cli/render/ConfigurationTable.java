@@ -17,14 +17,15 @@ public final class ConfigurationTable {
         var time = new HistoryText(zone);
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("N", "WHEN", "WHO", "WHAT"));
-        int folded = 0;
+        int omitted = 0;
         for (Change change : history.changes()) {
             List<String> lines = showsAll ? change.changes() : change.edits();
+            // The first configuration has no predecessor to compare it with.
             if (rows.size() == 1) lines = List.of("the oldest configuration of this time");
             else if (change.changes().isEmpty())
                 lines = List.of("no setting, only order, ids or comments");
             if (lines.isEmpty()) {
-                folded++;
+                omitted++;
                 continue;
             }
             rows.add(
@@ -36,9 +37,9 @@ public final class ConfigurationTable {
             for (String line : lines.subList(1, lines.size())) rows.add(List.of("", "", "", line));
         }
         return Columns.of(rows)
-                + (folded == 0
+                + (omitted == 0
                         ? ""
                         : "Left out: %d with nothing but Systole's own bookkeeping. --all shows it.\n"
-                                .formatted(folded));
+                                .formatted(omitted));
     }
 }

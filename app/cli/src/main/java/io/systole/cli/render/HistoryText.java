@@ -24,8 +24,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// Formats the output of `systole history`: a table with a row for each movement, one decision with all its reasons, or maps for
-/// JSON and YAML.
+/// Formats the output of `systole history`: a table of events, one decision with all its reasons, or maps for JSON and
+/// YAML.
+///
+/// A *movement* is what one decision did to one resource, such as a migration, a restart or a promotion.
 ///
 /// @param zone the time zone for display
 public record HistoryText(ZoneId zone) {
@@ -38,6 +40,9 @@ public record HistoryText(ZoneId zone) {
 
     // ---- Text.
 
+    /// A row of the table.
+    ///
+    /// @param number the decision that `systole history show` takes, or `-` if the event belongs to none
     private record Row(String number, Instant at, String what, String why) {}
 
     public String table(ExplainedHistory history) {
@@ -166,11 +171,12 @@ public record HistoryText(ZoneId zone) {
                     case PROMOTED -> "%s promoted on %s".formatted(resource, to);
                     case DEMOTED -> "%s demoted on %s".formatted(resource, to);
                 };
+        // The next two phrases describe a movement that has failed or not finished.
         String attempt =
                 movement.manner() == Movement.Manner.MIGRATED
                         ? "migrate from %s to %s".formatted(from, to)
                         : movement.manner().attempt() + " " + (to.isEmpty() ? from : to);
-        String stop =
+        String precedingStop =
                 movement.manner() == Movement.Manner.RESTARTED && !movement.isAfterLoss()
                         ? " stopped on %s and".formatted(from)
                         : "";
@@ -187,9 +193,9 @@ public record HistoryText(ZoneId zone) {
                     "%s stayed on %s: its migration to %s was cancelled"
                             .formatted(resource, from, to);
             case Result.Failed(var reason, _) ->
-                    "%s%s could not %s: %s".formatted(resource, stop, attempt, reason);
+                    "%s%s could not %s: %s".formatted(resource, precedingStop, attempt, reason);
             case Result.Unfinished _ ->
-                    "%s%s began to %s: not finished".formatted(resource, stop, attempt);
+                    "%s%s began to %s: not finished".formatted(resource, precedingStop, attempt);
         };
     }
 

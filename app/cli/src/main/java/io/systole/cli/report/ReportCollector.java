@@ -41,7 +41,7 @@ final class ReportCollector {
     private static final String PACEMAKER_CIB = "var/lib/pacemaker/cib/cib.xml";
     private static final int LOG_LINES = 5000;
 
-    /// At least so many inputs are searched for secrets, however few are included.
+    /// The minimum number of saved inputs that are searched for secrets, even if the archive includes fewer.
     private static final int SEARCHED_INPUTS = 20;
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -53,6 +53,7 @@ final class ReportCollector {
                     "uname -srm",
                     "grep ^PRETTY_NAME /etc/os-release");
 
+    /// A CIB with the time at which its rules are evaluated while it is masked.
     private record TimedCib(Element document, Instant now) {}
 
     private final ReportArchive archive;
@@ -69,6 +70,9 @@ final class ReportCollector {
         this.root = root;
     }
 
+    /// Writes all parts to the archive.
+    ///
+    /// @param inputs how many of the latest saved inputs to include
     /// @return the parts that are missing, each with its cause
     List<String> collect(String version, ClusterAccess access, int inputs) throws IOException {
         var versions = new StringBuilder(version + "\n");
@@ -81,8 +85,8 @@ final class ReportCollector {
         readLogs();
         Optional<TimedCib> present = readCluster(access);
         List<Path> latest = latestInputs(Math.max(inputs, SEARCHED_INPUTS));
-        // One CIB may lack the history which shows that a parameter is private, or a former
-        // password.
+        // Collect the secrets of many CIBs. A single CIB may lack a former password, or the history
+        // which shows that a parameter is private.
         var secrets =
                 Secrets.ofAll(
                         Stream.concat(

@@ -55,8 +55,10 @@ public final class BalanceCommand extends ClusterCommand {
                 exitCode);
     }
 
-    /// Executes the moves. Each move is planned again before it starts, because the cluster may change during the minutes that a
-    /// move takes.
+    /// Executes the moves, and returns the exit code. Each move is planned again before it starts, because the cluster may
+    /// change during the minutes that a move takes. No VM is moved twice.
+    ///
+    /// @param made receives the moves that were made
     private int move(
             OperatedCluster cluster,
             RequestExecution execution,

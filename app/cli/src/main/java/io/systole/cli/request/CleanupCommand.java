@@ -52,6 +52,7 @@ public final class CleanupCommand extends ClusterCommand {
         var cluster = connect();
         String name = vm(cluster, resource, host, cluster.snapshot().resources());
         Optional<NodeName> where = host.given().map(it -> host(cluster, it));
+        // For a VM in doubt, a clean-up erases the histories that show where it may run.
         Optional<String> risk = CleanUpRisk.of(cluster.snapshot(), name);
         risk.ifPresent(out()::println);
         if (plan.isGiven() && risk.isEmpty())
@@ -59,6 +60,8 @@ public final class CleanupCommand extends ClusterCommand {
                             "The failures of %s would be cleared, and the hosts probed for it."
                                     .formatted(name));
         if (plan.isGiven()) return risk.isPresent() ? ExitCodes.OUTAGE : ExitCodes.LIVE;
+        // A clean-up aborts the running transition, which may break a migration. --yes does not
+        // override this.
         var danger = cluster.danger(cluster.document());
         if (danger.isPresent())
             throw new Failure(

@@ -32,20 +32,25 @@ import picocli.CommandLine;
 
 /// Executes an operator's request for a command: shows the plan, asks for consent to outages, changes the CIB, and prints
 /// progress until the request is complete. Most commands that change the cluster use it.
+///
+/// [RequestSubmission] makes the change, and calls back [#plan] and [#getConsent]. It repeats both if the cluster has
+/// changed meanwhile, so this class remembers what the operator has already seen and accepted.
 public final class RequestExecution implements RequestSubmission.Requester {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     private final OperatedCluster cluster;
     private final ChangeOptions options;
     private final Display display;
-    private final PrintWriter answer;
+    private final PrintWriter standardOut;
+
+    /// Receives the plan and the progress: standard error if the output is JSON or YAML.
     private final PrintWriter out;
     private final ProgressWatcher watcher;
     private Steps steps = new Steps() {};
     private Optional<Instant> requestDeadline = Optional.empty();
-    private String shown = "";
-    private List<String> agreed = List.of();
-    private List<ChangePlan.OverriddenPin> overridden = List.of();
+    private String shownPlan = "";
+    private List<String> agreedInterruptions = List.of();
+    private List<ChangePlan.OverriddenPin> agreedOverrides = List.of();
 
     /// Creates an execution. With JSON or YAML output, events go to standard error, so that standard output is a single value.
     public RequestExecution(
@@ -53,7 +58,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         this.cluster = cluster;
         this.options = options;
         this.display = options.display.display();
-        this.answer = command.out();
+        this.standardOut = command.out();
         this.out = options.format.isData() ? command.err() : command.out();
         this.watcher = new ProgressWatcher(cluster, this::print);
         cluster.setPatience(this::awaitMigrations);
@@ -78,10 +83,12 @@ public final class RequestExecution implements RequestSubmission.Requester {
         Instant deadline = options.deadline(cluster.now());
         requestDeadline = Optional.of(deadline);
         watcher.scope().add(request, cluster.document());
+        // An objection means that there is nothing to change, as for a host that is drained
+        // already. The command still waits for the result.
         Optional<String> objection = request.objection(cluster.document(), isForced());
         objection.ifPresent(this::print);
         if (objection.isEmpty()) {
-            if (!isReady(request, deadline))
+            if (!awaitReady(request, deadline))
                 throw new Failure(Failure.TIMEOUT, "Timed out. Nothing has been changed.");
             RequestSubmission.submit(cluster, request, options.reason.given(), this)
                     .ifPresent(RequestExecution::fail);
@@ -94,8 +101,8 @@ public final class RequestExecution implements RequestSubmission.Requester {
             return CommandLine.ExitCode.OK;
         }
         int exitCode = follow(request, deadline);
-        answer.print(options.format.render(cluster::status));
-        answer.flush();
+        standardOut.print(options.format.render(cluster::status));
+        standardOut.flush();
         return exitCode;
     }
 
@@ -105,15 +112,16 @@ public final class RequestExecution implements RequestSubmission.Requester {
                 ChangePlan.of(cluster.snapshot(), request, options.reason.given(), isForced());
         Optional<String> refusal = plan.refusal(request, isForced());
         refusal.map(it -> request.besidePlan(plan, it)).ifPresent(this::print);
-        answer.print(
+        standardOut.print(
                 options.format.render(
                         () -> PlanReport.of(plan.before(), WhatIf.of(request)),
                         () -> new ChangePlanText(plan).render(request, display)));
-        answer.flush();
+        standardOut.flush();
         return refusal.isPresent() ? ExitCodes.BLOCKED : ExitCodes.of(plan.verdict());
     }
 
-    private boolean isReady(Request request, Instant deadline) throws InterruptedException {
+    /// Waits until the cluster is ready for the change, and returns false if the deadline passes first.
+    private boolean awaitReady(Request request, Instant deadline) throws InterruptedException {
         if (options.noWait.isGiven()
                 && request.ready(cluster.view()) instanceof Progress.UnderWay(var obstacle))
             throw new Failure(ExitCodes.BLOCKED, obstacle);
@@ -122,6 +130,8 @@ public final class RequestExecution implements RequestSubmission.Requester {
         }
     }
 
+    /// Waits for the running migrations that a change would break. Returns false, which refuses the change, with
+    /// `--no-wait` or if the thread is interrupted.
     private boolean awaitMigrations(Function<ClusterView, Progress> goal) {
         if (options.noWait.isGiven()) return false;
         Instant deadline = requestDeadline.orElseGet(() -> options.deadline(cluster.now()));
@@ -145,16 +155,18 @@ public final class RequestExecution implements RequestSubmission.Requester {
         if (checked.refusal().isPresent()) return checked;
         watcher.scope().add(checked.plan());
         String text = new ChangePlanText(checked.plan()).render(checked.request(), display);
-        if (!text.equals(shown))
+        if (!text.equals(shownPlan))
             out.print(
-                    shown.isEmpty()
+                    shownPlan.isEmpty()
                             ? text
                             : "The cluster has changed meanwhile. The new plan:\n" + text);
         out.flush();
-        shown = text;
+        shownPlan = text;
         return checked;
     }
 
+    /// Returns true if the operator was asked, so that the request is planned again. Otherwise the change follows at once,
+    /// and [Steps#beforeChange] runs first.
     @Override
     public boolean getConsent(ChangePlan plan, List<String> interrupted)
             throws InterruptedException {
@@ -182,28 +194,28 @@ public final class RequestExecution implements RequestSubmission.Requester {
     /// @return whether the operator was asked
     /// @throws Failure if the answer is no
     public boolean agree(List<String> interrupted) {
-        if (options.yes.isGiven() || agreed.containsAll(interrupted)) return false;
+        if (options.yes.isGiven() || agreedInterruptions.containsAll(interrupted)) return false;
         String names = String.join(", ", interrupted);
         ask("Interrupt %s?".formatted(names), "accept the interruption of " + names);
-        agreed = interrupted;
+        agreedInterruptions = interrupted;
         return true;
     }
 
     /// Discards earlier consent, so that the operator is asked again.
     public void forgetConsent() {
-        agreed = List.of();
-        overridden = List.of();
+        agreedInterruptions = List.of();
+        agreedOverrides = List.of();
     }
 
     /// Like [#agree], but for resources that would leave the hosts to which they are pinned.
     public boolean agreeToOverride(List<ChangePlan.OverriddenPin> pins) {
-        if (options.yes.isGiven() || overridden.containsAll(pins)) return false;
+        if (options.yes.isGiven() || agreedOverrides.containsAll(pins)) return false;
         String names =
                 pins.stream()
                         .map(ChangePlan.OverriddenPin::resource)
                         .collect(Collectors.joining(", "));
         ask("Override the pin of %s?".formatted(names), "override the pin of " + names);
-        overridden = pins;
+        agreedOverrides = pins;
         return true;
     }
 
@@ -219,6 +231,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
 
     // ---- The progress.
 
+    /// Prints the progress until the request is complete, blocked or timed out, and returns the exit code.
     int follow(Request request, Instant deadline) throws InterruptedException {
         watcher.scope().add(request, cluster.document());
         try (var _ = new InterruptMessage(request.continuationMessage())) {

@@ -40,17 +40,17 @@ public final class WaitCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         var cluster = connect();
-        Display words = display.display();
+        Display textStyle = display.display();
         IdleWait result =
                 IdleWait.await(
                         cluster,
                         ChangeOptions.deadline(timeout, cluster.now()),
                         access()::isIdle,
                         message -> {
-                            err().println(words.localized(message));
+                            err().println(textStyle.localized(message));
                             err().flush();
                         });
-        print(layout.render(() -> result, () -> words.localized(text(result)) + "\n"));
+        print(layout.render(() -> result, () -> textStyle.localized(text(result)) + "\n"));
         if (!result.atRest()) return Failure.TIMEOUT;
         return result.troubles().stream()
                 .mapToInt(WaitCommand::exitCode)

@@ -69,12 +69,14 @@ final class InputFiles {
 
     private final Limits limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
     private final List<Head> inputs = new ArrayList<>();
+
+    /// The CIBs that are not saved inputs.
     private final List<Head> others = new ArrayList<>();
-    private final Map<String, SearchResult.Text> held = new HashMap<>();
+    private final Map<String, SearchResult.Text> cachedMembers = new HashMap<>();
     private final int mostHeld;
     private final Consumer<InputProblem> problems;
     private final ProgressBar progress;
-    private long seenBytes;
+    private long memberBytes;
 
     InputFiles(
             List<Path> sources,
@@ -85,9 +87,9 @@ final class InputFiles {
         this.problems = problems;
         this.progress = progress;
         try (var work =
-                new OrderedExecutor<Read<Head>>(read -> take(read).ifPresent(this::addHead))) {
+                new OrderedExecutor<Read<Head>>(read -> unwrap(read).ifPresent(this::addHead))) {
             for (Path source : sources)
-                new CibFileSearch(limits, _ -> true, found -> work.add(head(source, found)))
+                new CibFileSearch(limits, _ -> true, found -> work.add(headTask(source, found)))
                         .leavingInputsCompressed()
                         .search(source);
             work.finish();
@@ -101,9 +103,9 @@ final class InputFiles {
     /// Passes each input to the reader in chronological order. Copies of an input are adjacent.
     void forEach(Consumer<SavedInput> reader) {
         try (var work =
-                new OrderedExecutor<Read<SavedInput>>(read -> take(read).ifPresent(reader))) {
+                new OrderedExecutor<Read<SavedInput>>(read -> unwrap(read).ifPresent(reader))) {
             for (int done = 0; done < inputs.size(); done++) {
-                work.add(reading(inputs.subList(done, inputs.size())));
+                work.add(readTask(inputs.subList(done, inputs.size())));
                 if (done % PROGRESS_INTERVAL == 0) progress.show(done, inputs.size(), "inputs");
                 if ((done + 1) % GC_INTERVAL == 0) System.gc();
             }
@@ -112,11 +114,13 @@ final class InputFiles {
     }
 
     /// Returns the newest CIB that is not a saved input, such as the `cib.xml` of a report, if it is newer than `last`.
+    /// Such a CIB shows whether the last plan was carried out. It must come from a running cluster: one with a DC and a
+    /// host online.
     Optional<SavedInput> after(SavedInput last) {
         return others.stream()
                 .filter(it -> it.version().compareTo(CibVersion.of(last.document())) > 0)
                 .sorted(Comparator.comparing(Head::version).reversed())
-                .flatMap(head -> take(reading(List.of(head)).get()).stream())
+                .flatMap(head -> unwrap(readTask(List.of(head)).get()).stream())
                 .filter(it ->
                         CibValues.dc(it.document()).isPresent()
                                 && CibValues.isAnyHostOnline(it.document()))
@@ -128,7 +132,8 @@ final class InputFiles {
                                 it.document()));
     }
 
-    private <T> Optional<T> take(Read<T> read) {
+    /// Reports the problems of a worker's result, and returns its value.
+    private <T> Optional<T> unwrap(Read<T> read) {
         read.flaws().forEach(problems);
         return read.value();
     }
@@ -140,15 +145,17 @@ final class InputFiles {
             progress.show("Looking for inputs: " + inputs.size());
     }
 
-    private Supplier<Read<Head>> head(Path source, SearchResult found) {
+    /// Returns the task that reads the file's sort keys in the first pass. Archive members are cached for the second pass
+    /// for as long as they fit.
+    private Supplier<Read<Head>> headTask(Path source, SearchResult found) {
         if (found instanceof SearchResult.Unreadable(var name, var why))
             return () -> Read.damaged(name, why);
         var file = (SearchResult.Text) found;
         int size = new File(file.name()).isFile() ? 0 : file.bytes().length;
-        seenBytes += size;
-        if (size > 0 && seenBytes <= mostHeld) held.put(file.name(), file);
+        memberBytes += size;
+        if (size > 0 && memberBytes <= mostHeld) cachedMembers.put(file.name(), file);
         return () ->
-                root(file)
+                rootElement(file)
                         .then(root ->
                                 Read.of(
                                         new Head(
@@ -167,7 +174,9 @@ final class InputFiles {
                 document(file).value().map(InputFiles::lastOperation).orElse(Instant.EPOCH));
     }
 
-    private Read<Element> root(SearchResult.Text file) {
+    /// Returns the root element for its attributes. The whole file is parsed only if its beginning does not show a `cib`
+    /// tag.
+    private Read<Element> rootElement(SearchResult.Text file) {
         var head =
                 unpacked(
                                 file.name(),
@@ -182,11 +191,14 @@ final class InputFiles {
         return head.map(Read::of).orElseGet(() -> document(file));
     }
 
+    /// Returns the task that reads a whole file in the second pass. If the file is an archive member that is not cached,
+    /// the next batch is loaded first.
+    ///
     /// @param next the file to be read, and those that follow it
-    private Supplier<Read<SavedInput>> reading(List<Head> next) {
+    private Supplier<Read<SavedInput>> readTask(List<Head> next) {
         Head head = next.getFirst();
-        if (head.heldSize() > 0 && !held.containsKey(head.name())) hold(next);
-        SearchResult.Text file = held.get(head.name());
+        if (head.heldSize() > 0 && !cachedMembers.containsKey(head.name())) cacheBatch(next);
+        SearchResult.Text file = cachedMembers.get(head.name());
         return () ->
                 (file != null
                                 ? document(file)
@@ -203,8 +215,8 @@ final class InputFiles {
     }
 
     /// Loads the next batch of archive members into memory, in place of the previous batch.
-    private void hold(List<Head> next) {
-        held.clear();
+    private void cacheBatch(List<Head> next) {
+        cachedMembers.clear();
         var names = new HashSet<String>();
         var sources = new LinkedHashSet<Path>();
         long bytes = 0;
@@ -221,7 +233,7 @@ final class InputFiles {
                         name -> names.contains(name) || !CibFileSearch.isSavedInput(name),
                         found -> {
                             if (found instanceof SearchResult.Text file
-                                    && names.contains(file.name())) held.put(file.name(), file);
+                                    && names.contains(file.name())) cachedMembers.put(file.name(), file);
                         });
         sources.forEach(search.leavingInputsCompressed()::search);
     }

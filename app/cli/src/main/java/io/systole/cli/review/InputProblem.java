@@ -19,6 +19,7 @@ public record InputProblem(Kind kind, String text) {
         return new InputProblem(Kind.DAMAGED, file + ": " + why);
     }
 
+    /// Returns this problem with a general text that names no file or host, for `--anonymous`.
     InputProblem anonymous() {
         return new InputProblem(kind, kind.anonymous);
     }

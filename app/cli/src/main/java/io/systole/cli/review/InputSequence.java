@@ -50,7 +50,8 @@ final class InputSequence {
     }
 
     Position add(SavedInput input) {
-        Optional<InputProblem> gap = gapBefore(input);
+        // Record the file's number before the test for a copy: a copy continues its series, too.
+        Optional<InputProblem> gap = advanceSeries(input);
         if (last.filter(it -> isCopy(it, input)).isPresent()) return Position.COPY;
         last.ifPresent(before -> checkOrder(before, input));
         last = Optional.of(input);
@@ -86,12 +87,12 @@ final class InputSequence {
         return input.document().attribute("dc-uuid", "");
     }
 
+    /// Reports the first input whose configuration is older than that of its predecessor.
     private void checkOrder(SavedInput before, SavedInput input) {
-        if (isOutOfOrder
-                || CibVersion.of(input.document())
-                                .next()
-                                .compareTo(CibVersion.of(before.document()).next())
-                        >= 0) return;
+        if (isOutOfOrder) return;
+        // next() resets the count of status updates, so only the configurations are compared.
+        CibVersion version = CibVersion.of(input.document()).next();
+        if (version.compareTo(CibVersion.of(before.document()).next()) >= 0) return;
         isOutOfOrder = true;
         problems.accept(
                 new InputProblem(
@@ -100,7 +101,9 @@ final class InputSequence {
                                 .formatted(input.name(), before.name())));
     }
 
-    private Optional<InputProblem> gapBefore(SavedInput input) {
+    /// Records the input's number in the series of its DC and of its directory. Returns a problem if numbers are missing
+    /// before it in each of these series that has begun.
+    private Optional<InputProblem> advanceSeries(SavedInput input) {
         var name = NAME.matcher(input.name());
         if (!name.matches()) return Optional.empty();
         String directory = name.group(1);

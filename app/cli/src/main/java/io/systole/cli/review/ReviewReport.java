@@ -10,6 +10,9 @@ import java.util.Optional;
 /// @param copies the number of files that duplicate another input
 public record ReviewReport(
         Review review, int copies, List<InputProblem> flaws, Optional<Comparison> comparison) {
+    /// The result of `--compare`.
+    ///
+    /// @param same       the number of inputs for which Systole and Pacemaker decide the same
     /// @param unanswered the inputs for which `crm_simulate` has no plan
     public record Comparison(int same, List<Different> different, List<String> unanswered) {
         private Comparison anonymous() {
@@ -23,6 +26,8 @@ public record ReviewReport(
     /// @param differences what Systole would do instead, a sentence for each resource or host
     public record Different(String input, List<String> differences) {}
 
+    /// Returns the report for `--anonymous`, without the names of resources, hosts and files. The counts of the comparison
+    /// are kept.
     ReviewReport anonymous() {
         return new ReviewReport(
                 review.anonymous(),

@@ -53,22 +53,22 @@ record ReviewSentences(ZoneId zone) {
     static List<String> outlook(Review review) {
         var lines = new ArrayList<String>();
         var healthy = review.happened(Kind.HEALTHY);
-        long dependants = assuming(healthy, Assumption.FALSE_ALARM);
+        long sparedIfFalseAlarm = countAssuming(healthy, Assumption.FALSE_ALARM);
         long spared =
                 healthy.stream().filter(it -> it.diagnosis().continuity().spares()).count()
-                        - dependants;
+                        - sparedIfFalseAlarm;
         if (!healthy.isEmpty())
             lines.add(
                     "In a simulation of the policy continuity, %s of these would have kept running%s."
                             .formatted(
                                     spared == 0 ? "none" : spared,
-                                    dependants == 0
+                                    sparedIfFalseAlarm == 0
                                             ? ""
                                             : ", and %d%s if a monitor's alarm was false"
                                                     .formatted(
-                                                            dependants,
+                                                            sparedIfFalseAlarm,
                                                             spared == 0 ? "" : " more")));
-        long alarms = assuming(review.happened(Kind.FAILED), Assumption.FALSE_ALARM);
+        long alarms = countAssuming(review.happened(Kind.FAILED), Assumption.FALSE_ALARM);
         if (alarms > 0)
             lines.add(
                     "Before %s after a failed monitor, continuity would have repeated the monitor."
@@ -76,7 +76,7 @@ record ReviewSentences(ZoneId zone) {
         return lines;
     }
 
-    private static long assuming(List<PastInterruption> all, Assumption assumption) {
+    private static long countAssuming(List<PastInterruption> all, Assumption assumption) {
         return all.stream()
                 .filter(it ->
                         it.diagnosis().continuity().assumption().equals(Optional.of(assumption)))
@@ -148,6 +148,8 @@ record ReviewSentences(ZoneId zone) {
         return "%d d %d h".formatted(time.toDays(), time.toHoursPart());
     }
 
+    /// Describes the cause of an interruption. If it began with another resource, the text names that dependency: "needs
+    /// db, whose monitor failed on kvm1".
     static String what(PastInterruption it) {
         InterruptionOrigin origin = it.diagnosis().origin();
         if (origin.resource().equals(it.resource())) return event(origin, "it", "its");
@@ -160,6 +162,10 @@ record ReviewSentences(ZoneId zone) {
         return "needs %s%s, %s".formatted(origin.resource(), rule, event(origin, "which", "whose"));
     }
 
+    /// Describes the event at the origin of an interruption.
+    ///
+    /// @param it the pronoun for the resource: "it" or "which"
+    /// @param its the possessive pronoun: "its" or "whose"
     private static String event(InterruptionOrigin origin, String it, String its) {
         NodeName host = origin.host();
         return switch (origin.trigger()) {

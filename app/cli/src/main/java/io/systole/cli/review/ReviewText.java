@@ -91,6 +91,7 @@ record ReviewText(ReviewSentences words) {
         return text.toString();
     }
 
+    /// Replaces control characters, so that text from the input files can't send escape sequences to the terminal.
     private static String printable(String text) {
         return CONTROL.matcher(text).replaceAll(" ");
     }

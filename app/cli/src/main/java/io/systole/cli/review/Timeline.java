@@ -21,12 +21,14 @@ import java.util.stream.Stream;
 /// Draws the SVG timelines of `systole review --html`. Each resource is a line with a gap for each interruption. One diagram
 /// covers the whole period; each further diagram shows one *episode*, a group of related interruptions, with a band for each host
 /// as in the web UI.
+///
+/// Lengths are in SVG units. An interruption is identified by its number in the report, counted from 1.
 record Timeline(ReviewSentences words, Review review) {
     private static final int WIDTH = 1200;
-    private static final int LEFT = 200;
+    private static final int LABEL_WIDTH = 200;
     private static final int TOP = 24;
-    private static final int PITCH = 20;
-    private static final int BETWEEN = 10;
+    private static final int ROW_HEIGHT = 20;
+    private static final int BAND_SPACING = 10;
     private static final int TICKS = 4;
     private static final int LONGEST_LABEL = 30;
 
@@ -34,7 +36,7 @@ record Timeline(ReviewSentences words, Review review) {
     private static final int NARROWEST_GAP = 8;
 
     /// With more resources than this, only the interrupted ones are drawn.
-    private static final int MOST = 60;
+    private static final int MOST_RESOURCES = 60;
 
     /// Interruptions with the same origin that begin within this time are drawn together.
     private static final Duration EPISODE = Duration.ofMinutes(10);
@@ -43,8 +45,8 @@ record Timeline(ReviewSentences words, Review review) {
         int x(Instant at) {
             long whole = Math.max(1, Duration.between(from, until).toMillis());
             return Math.clamp(
-                    LEFT + (WIDTH - LEFT) * Duration.between(from, at).toMillis() / whole,
-                    LEFT,
+                    LABEL_WIDTH + (WIDTH - LABEL_WIDTH) * Duration.between(from, at).toMillis() / whole,
+                    LABEL_WIDTH,
                     WIDTH);
         }
 
@@ -63,28 +65,28 @@ record Timeline(ReviewSentences words, Review review) {
     Markup whole() {
         var scale = new Scale(review.from(), review.until());
         var numbers =
-                happened().stream().collect(Collectors.groupingBy(number -> at(number).resource()));
+                happened().stream().collect(Collectors.groupingBy(number -> interruption(number).resource()));
         var lines = new ArrayList<Markup>();
         for (String resource : review.resources())
-            if (review.resources().size() <= MOST || numbers.containsKey(resource))
+            if (review.resources().size() <= MOST_RESOURCES || numbers.containsKey(resource))
                 lines.add(
                         line(
                                 resource,
                                 numbers.getOrDefault(resource, List.of()),
                                 scale,
-                                TOP + PITCH * (lines.size() + 1)));
-        int height = PITCH * (lines.size() + 1);
+                                TOP + ROW_HEIGHT * (lines.size() + 1)));
+        int height = ROW_HEIGHT * (lines.size() + 1);
         lines.addFirst(band("", TOP, height));
         return diagram("When each resource was interrupted", scale, TOP + height, lines);
     }
 
     private Markup line(String resource, List<Integer> numbers, Scale scale, int y) {
         var path = new StringBuilder();
-        int x = LEFT;
+        int x = LABEL_WIDTH;
         for (int number : numbers) {
-            int stop = scale.x(at(number).began());
+            int stop = scale.x(interruption(number).began());
             if (stop > x) path.append(horizontalLine(x, stop, y));
-            x = scale.end(at(number));
+            x = scale.end(interruption(number));
         }
         return labelledLine(
                 resource,
@@ -97,30 +99,34 @@ record Timeline(ReviewSentences words, Review review) {
     List<List<Integer>> episodes() {
         var episodes = new ArrayList<List<Integer>>();
         for (int number : happened()) {
-            if (episodes.isEmpty() || !belongsTo(episodes.getLast(), at(number)))
+            if (episodes.isEmpty() || !belongsTo(episodes.getLast(), interruption(number)))
                 episodes.add(new ArrayList<>());
             episodes.getLast().add(number);
         }
         episodes.removeIf(episode ->
                 episode.stream()
                         .noneMatch(number ->
-                                at(number).diagnosis().kind()
+                                interruption(number).diagnosis().kind()
                                         == InterruptionAssessment.Kind.HEALTHY));
         return episodes;
     }
 
+    /// Returns whether the interruption has the same trigger and host of origin as the episode, and begins soon enough. A
+    /// second interruption of a resource begins a new episode, because each resource has one line with one gap.
     private boolean belongsTo(List<Integer> episode, PastInterruption it) {
-        PastInterruption first = at(episode.getFirst());
+        PastInterruption first = interruption(episode.getFirst());
         InterruptionOrigin origin = first.diagnosis().origin();
         return origin.trigger() == it.diagnosis().origin().trigger()
                 && origin.host().equals(it.diagnosis().origin().host())
                 && it.began().isBefore(first.began().plus(EPISODE))
                 && episode.stream()
-                        .noneMatch(number -> at(number).resource().equals(it.resource()));
+                        .noneMatch(number -> interruption(number).resource().equals(it.resource()));
     }
 
+    /// Draws one episode. A resource's line begins in the band of the host where it stopped, and ends in the band of the
+    /// host where it ran again.
     Markup episode(List<Integer> numbers) {
-        var all = numbers.stream().map(this::at).toList();
+        var all = numbers.stream().map(this::interruption).toList();
         Instant from = all.getFirst().began();
         Instant until =
                 Collections.max(
@@ -131,34 +137,34 @@ record Timeline(ReviewSentences words, Review review) {
         Duration margin = Duration.between(from, until).dividedBy(4).plusSeconds(2);
         var scale = new Scale(from.minus(margin), until.plus(margin));
 
-        var seats = new TreeMap<String, List<String>>(NaturalOrder.INSTANCE);
+        var resourcesByHost = new TreeMap<String, List<String>>(NaturalOrder.INSTANCE);
         for (PastInterruption it : all)
             Stream.of(it.host(), hostAfter(it))
                     .distinct()
                     .forEach(host ->
-                            seats.computeIfAbsent(host.value(), _ -> new ArrayList<>())
+                            resourcesByHost.computeIfAbsent(host.value(), _ -> new ArrayList<>())
                                     .add(it.resource()));
         var parts = new ArrayList<Markup>();
-        var heights = new HashMap<List<String>, Integer>();
+        var rowByHostAndResource = new HashMap<List<String>, Integer>();
         int bottom = TOP;
-        for (var host : seats.entrySet()) {
-            parts.add(band(host.getKey(), bottom, PITCH * (host.getValue().size() + 1) + BETWEEN));
-            bottom += BETWEEN;
+        for (var host : resourcesByHost.entrySet()) {
+            parts.add(band(host.getKey(), bottom, ROW_HEIGHT * (host.getValue().size() + 1) + BAND_SPACING));
+            bottom += BAND_SPACING;
             for (String resource : host.getValue()) {
-                bottom += PITCH;
-                heights.put(List.of(host.getKey(), resource), bottom);
+                bottom += ROW_HEIGHT;
+                rowByHostAndResource.put(List.of(host.getKey(), resource), bottom);
             }
-            bottom += PITCH + BETWEEN;
+            bottom += ROW_HEIGHT + BAND_SPACING;
         }
         for (int number : numbers) {
-            PastInterruption it = at(number);
-            int before = heights.getOrDefault(List.of(it.host().value(), it.resource()), TOP);
-            int after = heights.getOrDefault(List.of(hostAfter(it).value(), it.resource()), TOP);
+            PastInterruption it = interruption(number);
+            int before = rowByHostAndResource.getOrDefault(List.of(it.host().value(), it.resource()), TOP);
+            int after = rowByHostAndResource.getOrDefault(List.of(hostAfter(it).value(), it.resource()), TOP);
             parts.add(
                     labelledLine(
                             it.resource(),
                             before,
-                            horizontalLine(LEFT, scale.x(it.began()), before)
+                            horizontalLine(LABEL_WIDTH, scale.x(it.began()), before)
                                     + horizontalLine(scale.end(it), WIDTH, after),
                             gap(number, scale, before, after)));
         }
@@ -201,9 +207,9 @@ record Timeline(ReviewSentences words, Review review) {
     private static Markup band(String host, int top, int height) {
         return Markup.of(
                 "<rect class='band' x='{}' y='{}' width='{}' height='{}' rx='4'/><text class='host' x='0' y='{}'>{}</text>",
-                LEFT,
+                LABEL_WIDTH,
                 top,
-                WIDTH - LEFT,
+                WIDTH - LABEL_WIDTH,
                 height,
                 top + 18,
                 host);
@@ -217,7 +223,7 @@ record Timeline(ReviewSentences words, Review review) {
         return Markup.of(
                 "<g class='thread'><title>{}</title><text x='{}' y='{}'>{}</text><path class='stay' d='{}'/>{}</g>",
                 resource,
-                LEFT - 8,
+                LABEL_WIDTH - 8,
                 y + 4,
                 label,
                 path,
@@ -228,8 +234,12 @@ record Timeline(ReviewSentences words, Review review) {
         return "M" + from + " " + y + "H" + to;
     }
 
+    /// Draws an interruption as a curve that links to its row in the table.
+    ///
+    /// @param before the y coordinate of the line before the gap
+    /// @param after the y coordinate of the line after it
     private Markup gap(int number, Scale scale, int before, int after) {
-        PastInterruption it = at(number);
+        PastInterruption it = interruption(number);
         int from = scale.x(it.began());
         int to = scale.end(it);
         int middle = (from + to) / 2;
@@ -258,12 +268,12 @@ record Timeline(ReviewSentences words, Review review) {
     /// Returns the numbers, counted from 1, of the interruptions that took place and were not only planned.
     private List<Integer> happened() {
         return IntStream.rangeClosed(1, review.interruptions().size())
-                .filter(number -> !at(number).onlyPlanned())
+                .filter(number -> !interruption(number).onlyPlanned())
                 .boxed()
                 .toList();
     }
 
-    private PastInterruption at(int number) {
+    private PastInterruption interruption(int number) {
         return review.interruptions().get(number - 1);
     }
 }

@@ -113,7 +113,7 @@ public final class SchedulerCommand extends Command {
         try {
             return switch (operation.fulfil(handover, consent)) {
                 case HandoverResult.Done(var text) -> {
-                    if (consent != Approval.PLAN_ONLY) why.ifPresent(it -> note(it, subcommand));
+                    if (consent != Approval.PLAN_ONLY) why.ifPresent(it -> recordReason(it, subcommand));
                     subcommand.out().println(text);
                     yield CommandLine.ExitCode.OK;
                 }
@@ -127,20 +127,23 @@ public final class SchedulerCommand extends Command {
                 }
             };
         } catch (ToolException failure) {
-            boolean isLate = failure.reason() == ToolException.Reason.TIMEOUT;
-            // A failed exchange says by itself what it has left behind.
-            throw failure(
+            boolean isTimeout = failure.reason() == ToolException.Reason.TIMEOUT;
+            boolean isUnchanged =
                     !handover.mayHaveChanged()
-                                    && (isLate || failure.reason() == ToolException.Reason.FAILED)
+                            && (isTimeout || failure.reason() == ToolException.Reason.FAILED);
+            // Other errors get no addition: the message of a failed exchange already describes the
+            // state that it has left behind.
+            throw failure(
+                    isUnchanged
                             ? failure.followedBy("Nothing has been changed.")
-                            : isLate
+                            : isTimeout
                                     ? failure.followedBy(
                                             "`systole scheduler status` shows the present state.")
                                     : failure);
         }
     }
 
-    private void note(String reason, Command subcommand) {
+    private void recordReason(String reason, Command subcommand) {
         try {
             new PacemakerTools(programs).setClusterOption(CibValues.REASON, reason);
         } catch (ToolException failure) {

@@ -40,6 +40,7 @@ final class CibProblemPrinter {
             warn.accept("… and %d more warnings (-V)".formatted(problems.size() - shown.size()));
     }
 
+    /// Returns whether problems are left out, so that the output equals that of `crm_simulate`. `-V` shows them anyway.
     private static boolean isSilent(SimulateOptions options) {
         return options.isCrmSimulateFormat() && !options.output.isVerbose();
     }

@@ -19,7 +19,7 @@ final class OptionNameValidator {
         resources = before.resources();
     }
 
-    void check(SimulateOptions simulateOptions, Consumer<String> remark) {
+    void check(SimulateOptions simulateOptions, Consumer<String> warn) {
         var options = simulateOptions.modifications;
         options.standby.given().forEach(this::requireNode);
         options.online.given().forEach(this::requireNode);
@@ -31,19 +31,20 @@ final class OptionNameValidator {
         simulateOptions.whyNot.given().forEach(this::requireResourceAndNode);
         var crmSimulateHosts = new ArrayList<>(options.nodeDown.given());
         crmSimulateHosts.addAll(options.nodeFail.given());
-        for (String node : crmSimulateHosts) if (!isNode(node)) remark.accept(noNode(node));
-        for (String text : simulateOptions.failures.given()) remarkOnFailure(text, remark);
+        for (String node : crmSimulateHosts) if (!isNode(node)) warn.accept(noNode(node));
+        for (String text : simulateOptions.failures.given()) checkFailedOperation(text, warn);
     }
 
-    private void remarkOnFailure(String text, Consumer<String> remark) {
+    /// Warns about a wrong argument of `--op-fail`, which has the form `RSC_TASK_INTERVAL@NODE=RC`.
+    private void checkFailedOperation(String text, Consumer<String> warn) {
         int at = text.indexOf('@');
         int equals = text.indexOf('=', at + 1);
         if (at < 0 || equals < 0 || !text.substring(equals + 1).matches("\\s*[+-]?\\d+\\s*")) {
-            remark.accept("Invalid failed operation '" + text + "' (result code must be integer)");
+            warn.accept("Invalid failed operation '" + text + "' (result code must be integer)");
             return;
         }
         String node = text.substring(at + 1, equals);
-        if (!isNode(node)) remark.accept(noNode(node));
+        if (!isNode(node)) warn.accept(noNode(node));
     }
 
     private boolean isNode(String name) {

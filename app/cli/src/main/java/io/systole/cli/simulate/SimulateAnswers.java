@@ -28,6 +28,8 @@ record SimulateAnswers(SimulateOptions options) {
     private Answers answers(Schedule schedule, Optional<ImpactReport> impact) {
         Explanation explanation = schedule.explanation();
         boolean isData = options.isData();
+        // An advisor has a limited budget of simulations, so each query below gets its own. The
+        // unrequested explanations of interruptions share this one.
         var advisor = Advisor.of(schedule);
         var whyNots = new ArrayList<AdvisedAnswer<WhyNot>>();
         for (String text : options.whyNot.given()) {
@@ -36,7 +38,7 @@ record SimulateAnswers(SimulateOptions options) {
             Advisor.of(schedule).whyNot(resource, node).ifPresent(whyNots::add);
         }
         if (!options.isCrmSimulateFormat()) whyNots.addAll(failedMoves(schedule));
-        var suspected =
+        var possiblyFailed =
                 Stream.concat(
                         explanation.observation().unconfirmedFailures().stream()
                                 .filter(UnconfirmedFailureState.Open.class::isInstance)
@@ -46,7 +48,7 @@ record SimulateAnswers(SimulateOptions options) {
         var whys =
                 (options.hasWhyOption() || options.isCrmSimulateFormat()
                                 ? options.why.given().stream()
-                                : suspected)
+                                : possiblyFailed)
                         .flatMap(resource -> Advisor.of(schedule).why(resource).stream())
                         .distinct()
                         .toList();
@@ -57,10 +59,12 @@ record SimulateAnswers(SimulateOptions options) {
                                 .flatMap(resource -> explanation.choices(resource).stream())
                                 .distinct()
                                 .toList();
-        boolean unasked = !options.hasWhyOption() && (!options.isCrmSimulateFormat() || isData);
-        boolean reported = impact.isPresent() && !isData; // with its reasons, on the first lines
+        // Unrequested explanations are left out of the text of crm_simulate, which must stay exact.
+        boolean explainsInterruptions = !options.hasWhyOption() && (!options.isCrmSimulateFormat() || isData);
+        // The text begins with the impact, which already gives the reason for each interruption.
+        boolean isImpactPrinted = impact.isPresent() && !isData;
         return new Answers(
-                unasked && !reported
+                explainsInterruptions && !isImpactPrinted
                         ? Stream.concat(
                                         whys.stream(),
                                         explanation.interruptions().stream().map(advisor::advised))

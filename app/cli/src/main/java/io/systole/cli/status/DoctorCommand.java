@@ -61,6 +61,8 @@ public final class DoctorCommand extends ClusterCommand {
                 layout.render(
                         () -> findings.stream().map(Finding::data).toList(),
                         () -> DiagnosisText.render(status, findings, display.display())));
+        // The findings are sorted, the worst first. OUTAGE (11) and LIVE (10) are named after their
+        // meaning in other commands; here they only rank the severity.
         Severity worst = findings.isEmpty() ? Severity.ADVICE : findings.getFirst().severity();
         return switch (worst) {
             case DANGER -> ExitCodes.OUTAGE;

@@ -19,11 +19,12 @@ final class QueryOutput {
     static int print(
             ClusterCommand command, Query query, OutputFormat.Choice layout, Display display) {
         OutputRequest request = request(query, layout, display);
-        Optional<String> quick =
+        // systoled renders only text and JSON.
+        Optional<String> fromDaemon =
                 layout.given() == OutputFormat.yaml
                         ? Optional.empty()
                         : command.access().output(request);
-        command.print(quick.orElseGet(() -> compute(command.connect(), request, layout)));
+        command.print(fromDaemon.orElseGet(() -> compute(command.connect(), request, layout)));
 
         return CommandLine.ExitCode.OK;
     }

@@ -28,7 +28,9 @@ import java.util.stream.Stream;
 /// @param home  `host`, or the local host if the VM does not run
 /// @param notes the state of its definition as the CIB records it; edits that took effect at a start are left out
 record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, DefinitionNotes notes) {
-    /// @param names empty for all
+    /// Returns the named VMs with their present hosts and notes.
+    ///
+    /// @param names the ids of the resources; empty for all
     static List<ConfiguredVm> among(TargetHosts hosts, List<Guest> guests, List<String> names) {
         Element document = hosts.cluster.document();
         var active = ActiveOnHost.in(document);
@@ -74,6 +76,7 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
 
     /// Chooses the authoritative copy of the definition.
     ///
+    /// @param named    the host that `--from` names
     /// @param isForced whether an outdated copy is acceptable
     /// @return empty if no host has one
     /// @throws Failure if it is unclear which copy is authoritative

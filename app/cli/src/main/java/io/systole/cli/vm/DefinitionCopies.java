@@ -23,7 +23,10 @@ final class DefinitionCopies {
     /// @param hosts the VM's own host comes first
     record FileHosts(List<NodeName> hosts, boolean isShared) {}
 
+    /// The version that [#plan] has chosen for a file.
+    ///
     /// @param lacking the hosts that don't receive this version
+    /// @param isWritten whether any host needs a write, even if only to record the version number
     record Planned(DefinitionVersion version, List<NodeName> lacking, boolean isWritten) {}
 
     private final TargetHosts hosts;
@@ -55,6 +58,7 @@ final class DefinitionCopies {
         return fileHosts(file).isShared();
     }
 
+    /// Returns whether each host of the file has the text of this copy.
     boolean isEverywhere(String file, DefinitionCopy copy) {
         return of(file).values().stream().filter(it -> it.digest().equals(copy.digest())).count()
                 == fileHosts(file).hosts().size();

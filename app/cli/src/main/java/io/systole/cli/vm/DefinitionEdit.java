@@ -23,6 +23,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Validates a new definition of one VM against the former one and the running guest, and builds the request for `systole edit`.
+///
+/// A running guest gets an edit only at its next start. Until then the CIB lists the edited devices as pending edits.
+/// Otherwise `systoled` would take each difference for a change of the guest, and make the definition follow it.
 final class DefinitionEdit {
     /// A new definition, and how the running guest may differ from it until the next start.
     ///
@@ -36,7 +39,11 @@ final class DefinitionEdit {
 
     private final TargetHosts hosts;
     private final ConfiguredVm vm;
+
+    /// The copy that the edit replaces; empty if no host has the file.
     private final Optional<DefinitionCopy> before;
+
+    /// The parsed form of [#before]; also empty if that copy is invalid.
     private final Optional<Definition> former;
     private final boolean isForced;
 
@@ -54,6 +61,7 @@ final class DefinitionEdit {
 
     /// Returns the change to a definition that a person has written.
     Change to(Definition written) {
+        // A state copy is stored under the domain's UUID, so keep the UUID if the new text has none.
         Definition definition =
                 former.flatMap(Definition::stateCopy).isPresent()
                         ? DomainEditor.withUuid(written, former.orElseThrow().uuid())
@@ -79,6 +87,7 @@ final class DefinitionEdit {
     /// switch the guest to another image.
     private void refuseOutdatedImages(
             Definition definition, Optional<Definition> guest, List<DeviceChange> edits) {
+        // The edit switches a disk to a backing file of the image that the running guest writes to.
         Stream<DeviceChange> backingFiles =
                 guest.stream()
                         .flatMap(it -> DomainComparison.between(definition, it).stream())
@@ -86,6 +95,7 @@ final class DefinitionEdit {
                                 it.kind() == DeviceChange.Kind.OVERLAY
                                         && edits.stream()
                                                 .anyMatch(edit -> edit.key().equals(it.key())));
+        // The edit undoes the latest change of image that Systole has taken over from the guest.
         Stream<DeviceChange> formerImages =
                 former.stream()
                         .flatMap(it -> DomainComparison.between(definition, it).stream())
@@ -115,31 +125,32 @@ final class DefinitionEdit {
                                 ConfiguredVm.refusal(
                                         "--from-guest needs a guest that runs under libvirt. To change the definition yourself: systole edit "
                                                 + vm.id()));
-        boolean isOwnChanged =
+        boolean isPersistentChanged =
                 hosts.cluster.snapshot().reports().prechecks().findings().stream()
                         .anyMatch(it ->
                                 it.resource().equals(vm.id())
                                         && it.kind() == VmFinding.Kind.LIBVIRT_CHANGED);
-        Definition own =
-                isOwnChanged ? vm.dump(hosts, Verb.DUMP, definition.name()).orElse(guest) : guest;
-        Predicate<DeviceChange> isNoEdit =
+        Definition persistent =
+                isPersistentChanged ? vm.dump(hosts, Verb.DUMP, definition.name()).orElse(guest) : guest;
+        Predicate<DeviceChange> isNotPendingEdit =
                 change ->
                         vm.notes().pendingEdits().stream()
                                 .noneMatch(it ->
                                         it.device().equals(change.key()) && it.isWritten(digest));
         List<DeviceChange> live = DomainComparison.between(definition, guest);
+        // These changes were made only to the persistent definition, so they need a restart.
         List<DeviceChange> waiting =
-                DomainComparison.between(definition, own).stream()
+                DomainComparison.between(definition, persistent).stream()
                         .filter(it ->
                                 live.stream().noneMatch(other -> other.key().equals(it.key())))
                         .toList();
         Definition adopted =
                 DomainEditor.adopting(
-                        DomainEditor.adopting(definition, own, waiting::contains),
+                        DomainEditor.adopting(definition, persistent, waiting::contains),
                         guest,
-                        isNoEdit.and(live::contains));
+                        isNotPendingEdit.and(live::contains));
         var remarks =
-                Stream.concat(live.stream().filter(isNoEdit), waiting.stream())
+                Stream.concat(live.stream().filter(isNotPendingEdit), waiting.stream())
                         .map(it ->
                                 "The definition of %s now has %s."
                                         .formatted(vm.id(), it.describe()))
@@ -160,6 +171,8 @@ final class DefinitionEdit {
                 continue;
             var saved = StateFormat.of(former.get(), file.role());
             var wanted = StateFormat.of(definition, file.role());
+            // A certain conflict is always refused. --force accepts only a firmware that may or may
+            // not read the saved variables.
             boolean mayFit = !saved.conflictsWith(wanted);
             if (mayFit && (isForced || !saved.mayNotFit(wanted))) continue;
             throw ConfiguredVm.refusal(
@@ -173,6 +186,10 @@ final class DefinitionEdit {
         }
     }
 
+    /// Plans the update of the hosts' copies, and returns the request that records the edit in the CIB. Only the storage
+    /// and the warnings that the edit adds are checked and shown.
+    ///
+    /// @param origin where the text comes from, as the plan shows it
     EditVm request(Change change, StorageLocator storage, DefinitionUpdate update, String origin) {
         var uses = new ArrayList<>(change.definition().uses());
         former.ifPresent(it -> uses.removeAll(it.uses()));
@@ -204,6 +221,7 @@ final class DefinitionEdit {
                 remarks);
     }
 
+    /// Returns the name under which the VM's resource agent would look for the domain, given this definition.
     private String agentsDomain(Definition definition) {
         Guest guest = vm.guest();
         return guest.kind()
@@ -228,6 +246,8 @@ final class DefinitionEdit {
             throw DefinitionLoader.invalid(
                     "The domain must keep its name, '%s'. To rename it: systole remove %s --stop, then systole add --file FILE"
                             .formatted(former.get().name(), vm.id()));
+        // There is no readable former definition, so check the name against the domains on the
+        // hosts.
         var domains = new DomainInventory(hosts, List.of());
         Optional<String> other = domains.owner(definition.name()).filter(it -> !it.equals(vm.id()));
         if (other.isPresent())

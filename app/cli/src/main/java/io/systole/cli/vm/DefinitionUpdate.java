@@ -32,17 +32,20 @@ final class DefinitionUpdate {
             "The copies may differ now. Repeat the command to continue.";
     private static final int ATTEMPTS = 10;
 
-    /// @param definition as the hosts get it
-    /// @param storage    the resources that provide the storage for the VM's [StateCopy]
+    /// The planned update of one VM.
+    ///
+    /// @param definition the definition as the hosts get it
+    /// @param storage the resources that provide the storage for the VM's [StateCopy]
+    /// @param isChanged whether there is anything to do for the VM
     record Result(Definition definition, List<String> storage, boolean isChanged) {}
 
     private final TargetHosts hosts;
     private final DefinitionCopies copies;
     private final StorageLocator storage;
     private final LibvirtTakeover takeover;
-    private final Map<String, UnaryOperator<DefinitionNotes>> notes = new LinkedHashMap<>();
+    private final Map<String, UnaryOperator<DefinitionNotes>> noteChanges = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
-    private final List<String> adopted = new ArrayList<>();
+    private final List<String> newlyManaged = new ArrayList<>();
 
     DefinitionUpdate(
             TargetHosts hosts,
@@ -55,6 +58,9 @@ final class DefinitionUpdate {
         this.takeover = new LibvirtTakeover(hosts, storage, state);
     }
 
+    /// Plans the update of one VM; [#carryOut] performs it. If Systole can't be the only writer of the definition, for
+    /// example because the resource agent overwrites it, the text is only copied, and the CIB gets no version.
+    ///
     /// @param origin          where the text comes from, as the plan shows it
     /// @param acceptsOutdated whether the operator lets the VM start on an outdated disk
     Result plan(
@@ -68,7 +74,7 @@ final class DefinitionUpdate {
             remarks.add(
                     "Warning: the definition of %s does not follow its disks, because %s."
                             .formatted(vm.id(), unmanageable.get()));
-            notes.put(
+            noteChanges.put(
                     vm.id(),
                     it ->
                             it.withOutdatedDisks(
@@ -80,6 +86,8 @@ final class DefinitionUpdate {
                             || !vm.notes().outdatedDisks().isEmpty());
         }
         Optional<StateCopy> formerCopy = former.flatMap(Definition::stateCopy);
+        // The running guest supplies the UUID and firmware for a new state copy. It is not needed
+        // if the VM has no state files, or a copy that is already tied to its UUID.
         Optional<Definition> guest =
                 wanted.stateFiles().isEmpty()
                                 || formerCopy.filter(it -> !it.uuid().isEmpty()).isPresent()
@@ -93,7 +101,7 @@ final class DefinitionUpdate {
         prepared.obstacle().ifPresent(it -> remarks.add("Warning: " + it));
         Definition definition = prepared.definition();
         var planned = copies.plan(vm.file(), definition.text(), vm.notes().version(), origin);
-        if (vm.notes().version().isEmpty()) adopted.add(vm.id());
+        if (vm.notes().version().isEmpty()) newlyManaged.add(vm.id());
         for (OutdatedDisk disk : vm.notes().outdatedDisks())
             if (DomainComparison.isOutdated(definition, disk) && vm.host().isEmpty())
                 remarks.add(
@@ -107,10 +115,10 @@ final class DefinitionUpdate {
         UnaryOperator<DefinitionNotes> change =
                 new WrittenEdit(definition, planned.version(), planned.lacking(), acceptsOutdated)
                         ::appliedTo;
-        notes.put(vm.id(), change);
-        boolean hasOwnDefinition = takeover.isDefinedElsewhere(vm.id());
+        noteChanges.put(vm.id(), change);
+        boolean isDefinedInLibvirt = takeover.isDefinedElsewhere(vm.id());
         boolean isChanged =
-                hasOwnDefinition
+                isDefinedInLibvirt
                         || planned.isWritten()
                         || !change.apply(vm.notes()).equals(vm.notes())
                         || !definition.stateCopy().equals(formerCopy)
@@ -127,11 +135,11 @@ final class DefinitionUpdate {
 
     List<String> remarks() {
         List<String> managed =
-                adopted.isEmpty()
+                newlyManaged.isEmpty()
                         ? List.of()
                         : List.of(
                                 "From now on Systole keeps the definition of %s current on all hosts."
-                                        .formatted(NameList.and(adopted)));
+                                        .formatted(NameList.and(newlyManaged)));
         return Stream.of(managed, copies.remarks(), takeover.remarks(), remarks)
                 .flatMap(List::stream)
                 .toList();
@@ -152,7 +160,7 @@ final class DefinitionUpdate {
             Element document = hosts.cluster.document();
             Element changed = document;
             var all = DefinitionNotes.all(document);
-            for (var it : notes.entrySet()) {
+            for (var it : noteChanges.entrySet()) {
                 DefinitionNotes present = all.getOrDefault(it.getKey(), DefinitionNotes.NONE);
                 if (!it.getValue().apply(present).equals(present))
                     changed = it.getValue().apply(present).in(changed, it.getKey());

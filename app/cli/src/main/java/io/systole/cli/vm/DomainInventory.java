@@ -39,8 +39,8 @@ final class DomainInventory {
     private final List<DomainFact> listed = new ArrayList<>();
     private final Map<NodeName, Map<Call, Reply>> texts;
 
-    /// The names that the agents read in the cluster's definitions, by file.
-    private final Map<String, List<String>> named = new HashMap<>();
+    /// For each definition file of the cluster, the domain names that resource agents read in the hosts' copies of it.
+    private final Map<String, List<String>> domainNamesByFile = new HashMap<>();
 
     /// @param wanted the domains whose definitions are fetched
     DomainInventory(TargetHosts hosts, List<String> wanted) {
@@ -54,7 +54,7 @@ final class DomainInventory {
                 .forEach((host, reply) -> listed.addAll(DomainFact.parse(host, reply.text())));
         for (DomainFact it : listed)
             if (it.fact() == Fact.NAMED)
-                named.computeIfAbsent(it.file(), _ -> new ArrayList<>()).add(it.domain());
+                domainNamesByFile.computeIfAbsent(it.file(), _ -> new ArrayList<>()).add(it.domain());
         List<DomainFact> facts =
                 wanted.stream()
                         .flatMap(it -> about(it, Fact.DEFINED, Fact.RUNNING, Fact.XEN_FILE))
@@ -74,6 +74,7 @@ final class DomainInventory {
         return new Call(it.fact() == Fact.RUNNING ? Verb.DUMP_LIVE : Verb.DUMP, it.domain());
     }
 
+    /// Returns what the hosts have listed about the domain, limited to these kinds of fact.
     Stream<DomainFact> about(String domain, Fact... facts) {
         return listed.stream()
                 .filter(it -> it.domain().equals(domain) && List.of(facts).contains(it.fact()));
@@ -89,7 +90,7 @@ final class DomainInventory {
 
     /// Returns the domains that the VM's agent looks for: the hosts' copies of its definition may differ.
     private Stream<String> domainsOf(Guest vm) {
-        return named.getOrDefault(vm.definition().orElse(""), List.of("")).stream()
+        return domainNamesByFile.getOrDefault(vm.definition().orElse(""), List.of("")).stream()
                 .flatMap(it -> vm.kind().domain(vm.resource(), vm.parameters(), it).stream());
     }
 
@@ -145,7 +146,8 @@ final class DomainInventory {
                             .formatted(domain, NameList.or(hosts.unreachable())));
     }
 
-    /// Returns which definition of the domain counts: that of the hypervisor that runs it, or else libvirt's if it has one.
+    /// Returns the kind of definition to look for. It is an xl configuration if the domain runs under Xen without libvirt,
+    /// or if libvirt does not know the domain.
     private Kind kindOf(String domain) {
         boolean isXen =
                 (about(domain, Fact.XEN_RUNNING).findAny().isPresent()
@@ -154,6 +156,9 @@ final class DomainInventory {
         return isXen ? Kind.XEN : Kind.LIBVIRT;
     }
 
+    /// Returns the domain's definition, preferably from the host that runs it.
+    ///
+    /// @throws Failure if there is none, or if several are eligible and differ
     Found find(String domain) {
         Optional<NodeName> running = host(domain);
         Kind kind = kindOf(domain);
@@ -200,23 +205,23 @@ final class DomainInventory {
     }
 
     private Failure unknown(String domain) {
-        List<String> free =
+        List<String> unmanaged =
                 listed.stream()
                         .map(DomainFact::domain)
                         .distinct()
                         .filter(it -> owner(it).isEmpty())
                         .toList();
         String otherwise =
-                free.isEmpty()
+                unmanaged.isEmpty()
                         ? "--file takes a definition."
-                        : "Not in the cluster yet: %s.".formatted(NameList.and(free));
+                        : "Not in the cluster yet: %s.".formatted(NameList.and(unmanaged));
         return new Failure(
                 Failure.NO_INPUT,
                 "There is no domain '%s' on %s. %s"
                         .formatted(
                                 domain,
                                 NameList.or(hosts.answering()),
-                                NameLookup.guess(domain, free, otherwise)));
+                                NameLookup.guess(domain, unmanaged, otherwise)));
     }
 
     private static Failure refusal(String why) {

@@ -96,33 +96,35 @@ final class EditCommand extends ClusterCommand {
                                 it,
                                 guests.stream().map(Guest::resource).toList()));
         List<ConfiguredVm> vms = ConfiguredVm.among(hosts, guests, names.given());
+        // A trivial call, which only finds out which hosts answer.
         hosts.survey(new Call(Verb.LOCATE, "/"));
         if (sync.isGiven() && (vms.size() != 1 || from.given().isEmpty()))
-            return sync(hosts, vms, copies(hosts, vms));
+            return sync(hosts, vms, readCopies(hosts, vms));
         ConfiguredVm vm = vms.getFirst();
-        if (sync.isGiven()) return distributeNamedCopy(hosts, vm, copies(hosts, vms));
+        if (sync.isGiven()) return distributeNamedCopy(hosts, vm, readCopies(hosts, vms));
         Optional<String> overwriting = VmResources.overwritingParameter(vm.guest());
-        // The resource agent has saved the guest's XML on this host.
+        // Such a resource agent saves the guest's XML to the definition file itself, so for
+        // --from-guest it is enough to distribute that file.
         if (overwriting.isPresent()
                 && fromGuest.isGiven()
                 && vm.guest().kind().has(GuestCapability.ADOPTED_DEVICES))
-            return sync(hosts, vms, copies(hosts, vms));
+            return sync(hosts, vms, readCopies(hosts, vms));
         if (overwriting.isPresent())
             throw new Failure(
                     ExitCodes.BLOCKED,
                     "The agent of %s overwrites its definition (%s). Remove that parameter first."
                             .formatted(vm.id(), overwriting.get()));
-        if (fromGuest.isGiven()) return adopt(hosts, vm, copies(hosts, vms));
+        if (fromGuest.isGiven()) return adoptFromGuest(hosts, vm, readCopies(hosts, vms));
         return file.given().isPresent()
-                ? replace(hosts, vm, file.given().get(), copies(hosts, vms))
-                : edit(hosts, vm);
+                ? replace(hosts, vm, file.given().get(), readCopies(hosts, vms))
+                : editInEditor(hosts, vm);
     }
 
     private Optional<NodeName> namedHost(TargetHosts hosts) {
         return from.given().map(it -> host(hosts.cluster, it));
     }
 
-    private DefinitionCopies copies(TargetHosts hosts, List<ConfiguredVm> vms) {
+    private DefinitionCopies readCopies(TargetHosts hosts, List<ConfiguredVm> vms) {
         for (ConfiguredVm vm : vms) {
             if (!vm.file().startsWith("/"))
                 throw DefinitionLoader.invalid(
@@ -135,9 +137,9 @@ final class EditCommand extends ClusterCommand {
                         "%s can't be reached. --from names another host.".formatted(source));
         }
         var storage = new StorageLocator(hosts, vms.stream().map(ConfiguredVm::file));
-        var keepers = new LinkedHashMap<String, DefinitionCopies.FileHosts>();
-        for (ConfiguredVm vm : vms) keepers.put(vm.file(), storage.fileHosts(vm.file(), vm.home()));
-        return new DefinitionCopies(hosts, keepers);
+        var fileHosts = new LinkedHashMap<String, DefinitionCopies.FileHosts>();
+        for (ConfiguredVm vm : vms) fileHosts.put(vm.file(), storage.fileHosts(vm.file(), vm.home()));
+        return new DefinitionCopies(hosts, fileHosts);
     }
 
     /// Chooses the authoritative copy. `--from` is ignored on shared storage, where all hosts use the same file.
@@ -169,6 +171,7 @@ final class EditCommand extends ClusterCommand {
         return new StateOptions(stateDirectory(), resets, fromGuest.isGiven());
     }
 
+    /// Gives all hosts the authoritative copy of each definition, without an edit.
     private int sync(TargetHosts hosts, List<ConfiguredVm> vms, DefinitionCopies copies)
             throws InterruptedException {
         var chosen = new LinkedHashMap<ConfiguredVm, CopyChoice.Chosen>();
@@ -200,6 +203,7 @@ final class EditCommand extends ClusterCommand {
         var needs = new LinkedHashMap<String, List<String>>();
         definitions.forEach((vm, definition) -> {
             String origin = Objects.requireNonNull(chosen.get(vm)).host().value();
+            // --force accepts an outdated disk only for VMs that are named, never for all at once.
             var result =
                     update.plan(
                             vm,
@@ -233,8 +237,11 @@ final class EditCommand extends ClusterCommand {
         return run(hosts, edit, edit.to(definition), copies, chosen.host().value());
     }
 
-    private int edit(TargetHosts hosts, ConfiguredVm vm) throws InterruptedException {
-        String before = current(hosts, vm, copies(hosts, List.of(vm))).copy().text();
+    /// Opens the definition in the editor, and applies the result. After a failure, or with `--plan`, the edited file is
+    /// kept.
+    private int editInEditor(TargetHosts hosts, ConfiguredVm vm) throws InterruptedException {
+        String before = current(hosts, vm, readCopies(hosts, List.of(vm))).copy().text();
+        // U+FFFD stands for bytes that could not be decoded, which saving the text would destroy.
         if (before.contains("\uFFFD"))
             throw DefinitionLoader.invalid(
                     vm.file() + " is not UTF-8. Convert it, and use --file.");
@@ -245,7 +252,7 @@ final class EditCommand extends ClusterCommand {
         try {
             // The VM may have moved, and its notes may have changed.
             ConfiguredVm now = ConfiguredVm.among(hosts, List.of(vm.guest()), List.of()).getFirst();
-            DefinitionCopies copies = copies(hosts, List.of(now));
+            DefinitionCopies copies = readCopies(hosts, List.of(now));
             if (!current(hosts, now, copies).copy().text().equals(before))
                 throw new Failure(
                         ExitCodes.FAILED,
@@ -263,7 +270,8 @@ final class EditCommand extends ClusterCommand {
             throws InterruptedException {
         String text = DefinitionLoader.read(source);
         var others = copies.of(vm.file());
-        // The file may be a host's copy that was edited in place.
+        // The file may be a host's copy that was edited in place. Such a copy is the new text, so
+        // it must not be chosen as the former one.
         others.values().removeIf(it -> it.text().equals(text) && it.version().isEmpty());
         Optional<DefinitionCopy> before =
                 choose(hosts, vm, others, copies.isShared(vm.file()))
@@ -282,7 +290,7 @@ final class EditCommand extends ClusterCommand {
                 file.given().map(Path::toString).orElse("the editor"));
     }
 
-    private int adopt(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies)
+    private int adoptFromGuest(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies)
             throws InterruptedException {
         DefinitionCopy before = current(hosts, vm, copies).copy();
         var edit = new DefinitionEdit(hosts, vm, Optional.of(before), force.isGiven());

@@ -26,11 +26,17 @@ import java.util.stream.Stream;
 /// Takes domains over from libvirt, for `systole add` and `systole edit`. It copies their TPM state and UEFI variables to shared
 /// storage ([StateCopy]). It also removes libvirt's own (persistent) definitions, so that `virsh edit` and `--persistent` fail
 /// instead of having no effect.
+///
+/// [#prepare] and [#removeOwnDefinition] only plan. [#saveState] and [#finish] then change the hosts, before and after the
+/// caller has distributed the definitions.
 final class LibvirtTakeover {
     static final String OWN_DEFINITION_RISK =
             "Once the VM has moved, a backup tool on its former host takes it for shut off.";
 
-    /// @param home  the host that runs the domain, or else the host to query about its files
+    /// A domain to take over.
+    ///
+    /// @param vm the id of its resource
+    /// @param home the host that runs the domain, or else the host to query about its files
     /// @param guest the XML of the running guest, if any
     record Domain(
             String vm,
@@ -39,6 +45,9 @@ final class LibvirtTakeover {
             boolean isRunning,
             Optional<Definition> guest) {}
 
+    /// The result of [#prepare].
+    ///
+    /// @param definition the definition to distribute, which names the state copy if there is one
     /// @param obstacle why the TPM state or UEFI variables can't be kept safe, as a sentence
     /// @param changesState whether the copies are written or given up
     record Prepared(Definition definition, Optional<String> obstacle, boolean changesState) {}
@@ -82,12 +91,17 @@ final class LibvirtTakeover {
                 .flatMap(it -> it);
     }
 
+    /// Plans the state copy of one domain. A domain whose state files are safe needs none, and an existing copy of the same
+    /// files is kept. Otherwise a new copy is planned, unless there is an obstacle.
+    ///
     /// @param former the state copy that the cluster's current definition names
     Prepared prepare(Domain domain, Optional<StateCopy> former) {
         Definition definition = domain.definition();
         List<HostUse> unsafe = unsafeFiles(domain);
         if (!options.resets().isEmpty()) requireResettable(domain, former);
         if (unsafe.isEmpty()) return new Prepared(definition, Optional.empty(), false);
+        // The copy is stored under the domain's UUID, and fits only its firmware, so the definition
+        // must name both.
         Definition identified =
                 DomainEditor.withUuid(
                         domain.guest()
@@ -108,10 +122,11 @@ final class LibvirtTakeover {
                                                         file -> file.role() == HostUse.Role.NVRAM),
                                         identified.uuid()));
         if (copy.isPresent() && former.filter(copy.get()::hasSameFiles).isPresent())
-            // Only for a running guest is it certain that an earlier release has made the copies.
-            return keep(domain, identified, domain.isRunning() ? copy : former, unsafe);
+            // Unlike `copy`, a `former` from an earlier release lacks the UUID, which declares that
+            // the saved files exist. Only for a running guest is it certain that they do.
+            return keepExistingCopy(domain, identified, domain.isRunning() ? copy : former, unsafe);
         Optional<String> obstacle =
-                obstacle(domain, copy, former).map(it -> unsafe(domain, unsafe, it));
+                obstacle(domain, copy, former).map(it -> unsafeMessage(domain, unsafe, it));
         Definition kept =
                 obstacle.isPresent()
                         ? DomainEditor.keepingState(definition, former)
@@ -120,8 +135,8 @@ final class LibvirtTakeover {
         // state, unless libvirt's definition marks the TPM as persistent.
         if (!definition.isTpmKept() || obstacle.isEmpty())
             redefinitions.add(new Call(Verb.REDEFINE, kept.name(), kept.text()));
-        if (obstacle.isEmpty()) save(domain, kept, unsafe);
-        return new Prepared(kept, obstacle, reset(domain, kept) || obstacle.isEmpty());
+        if (obstacle.isEmpty()) planSave(domain, kept, unsafe);
+        return new Prepared(kept, obstacle, planResets(domain, kept) || obstacle.isEmpty());
     }
 
     /// Returns the state files that a stop or a start on another host would lose.
@@ -138,13 +153,14 @@ final class LibvirtTakeover {
                 .toList();
     }
 
-    private static String unsafe(Domain domain, List<HostUse> files, String cause) {
+    private static String unsafeMessage(Domain domain, List<HostUse> files, String cause) {
         return "The %s of %s can't be kept safe: %s"
                 .formatted(HostUse.describeState(files), domain.vm(), cause);
     }
 
-    /// Prepares a VM that has its copies already. A host that lacks the hook tries it again.
-    private Prepared keep(
+    /// Prepares a VM that has its state copy already. If a host lacks libvirt's hook, the hook is tried again, so that the
+    /// plan can say why it fails.
+    private Prepared keepExistingCopy(
             Domain domain, Definition definition, Optional<StateCopy> copy, List<HostUse> files) {
         Definition kept = DomainEditor.keepingState(definition, copy);
         boolean takesGuest = options.takesGuest() && wasStartedWithoutState(domain);
@@ -160,8 +176,8 @@ final class LibvirtTakeover {
         Optional<String> obstacle = lacksHook ? trials.hookObstacle() : Optional.empty();
         return new Prepared(
                 kept,
-                obstacle.map(it -> unsafe(domain, files, it)),
-                reset(domain, kept) || takesGuest);
+                obstacle.map(it -> unsafeMessage(domain, files, it)),
+                planResets(domain, kept) || takesGuest);
     }
 
     private boolean wasStartedWithoutState(Domain domain) {
@@ -182,13 +198,13 @@ final class LibvirtTakeover {
     }
 
     /// Plans the resets that the operator has asked for, and returns whether there are any.
-    private boolean reset(Domain domain, Definition kept) {
+    private boolean planResets(Domain domain, Definition kept) {
         for (HostUse.Role role : options.resets()) {
             String place = kept.stateCopy().orElseThrow().directory();
             String name = StateOptions.word(role);
             saves.add(
                     new Step(
-                            usersOf(place, domain).getFirst(),
+                            hostsWithAccess(place, domain).getFirst(),
                             new Call(Verb.RESET_STATE, name, kept.text())));
             remarks.add(
                     "Warning: %s loses its %s, and gets new %s at its next start. The present copy stays as %s/%s/%s.before-reset."
@@ -204,10 +220,11 @@ final class LibvirtTakeover {
     }
 
     /// Returns the hosts that can use a state directory now, the VM's own first.
-    private List<NodeName> usersOf(String place, Domain domain) {
+    private List<NodeName> hostsWithAccess(String place, Domain domain) {
         return storage.hostsWithAccess(StorageResources.directory(place), domain.home());
     }
 
+    /// Returns the default state directory: `systole-state` beside the first disk image, preferably one on shared storage.
     private static Optional<String> besideDisk(
             Definition definition, StorageResources.OnHost places) {
         return definition.uses().stream()
@@ -228,14 +245,14 @@ final class LibvirtTakeover {
                 && former.filter(it -> !it.directory().equals(copy.get().directory())).isPresent())
             return Optional.of("the directory can be changed only while the VM runs.");
         String place = copy.get().directory();
-        return trials.directoryObstacle(place, usersOf(place, domain)).or(trials::hookObstacle);
+        return trials.directoryObstacle(place, hostsWithAccess(place, domain)).or(trials::hookObstacle);
     }
 
     /// Plans the saving of the state. For a stopped guest, the host on which it ran last has the newest files.
-    private void save(Domain domain, Definition kept, List<HostUse> files) {
+    private void planSave(Domain domain, Definition kept, List<HostUse> files) {
         String place = kept.stateCopy().orElseThrow().directory();
         needsHook = true;
-        for (NodeName host : domain.isRunning() ? List.of(domain.home()) : usersOf(place, domain))
+        for (NodeName host : domain.isRunning() ? List.of(domain.home()) : hostsWithAccess(place, domain))
             saves.add(new Step(host, new Call(Verb.SAVE_STATE, domain.vm(), kept.text())));
         remarks.add(
                 "libvirt keeps the %s of %s local to one host. Systole keeps a copy in %s, and restores it before each start."
@@ -265,7 +282,8 @@ final class LibvirtTakeover {
                             .formatted(definition.name(), OWN_DEFINITION_RISK));
     }
 
-    /// Returns whether a host on which the VM does not run has reported a definition in libvirt, and notes its removal.
+    /// Returns whether a host on which the VM does not run has reported that libvirt has its own definition. If so, this
+    /// also adds a remark about its removal to the plan.
     boolean isDefinedElsewhere(String vm) {
         List<NodeName> others =
                 hosts.cluster.snapshot().reports().prechecks().findings().stream()
@@ -287,18 +305,18 @@ final class LibvirtTakeover {
     /// Saves the state. Call it before any host has the new definitions.
     void saveState(String remedy) {
         if (needsHook)
-            hosts.change(on(hosts.online(), List.of(new Call(Verb.INSTALL_HOOK, ""))), remedy);
+            hosts.change(sameCallsOn(hosts.online(), List.of(new Call(Verb.INSTALL_HOOK, ""))), remedy);
         for (Step it : saves) hosts.change(Map.of(it.host(), List.of(it.call())), remedy);
-        hosts.change(on(hosts.answering(), redefinitions), remedy);
+        hosts.change(sameCallsOn(hosts.answering(), redefinitions), remedy);
     }
 
     /// Removes libvirt's own definitions. Call it only when the cluster has the new definitions: until then, a repeated command
     /// must still find the domains in libvirt.
     void finish(String remedy) {
-        hosts.change(on(hosts.answering(), removals), remedy);
+        hosts.change(sameCallsOn(hosts.answering(), removals), remedy);
     }
 
-    private static Map<NodeName, List<Call>> on(List<NodeName> hosts, List<Call> calls) {
+    private static Map<NodeName, List<Call>> sameCallsOn(List<NodeName> hosts, List<Call> calls) {
         var all = new LinkedHashMap<NodeName, List<Call>>();
         hosts.forEach(it -> all.put(it, calls));
         return all;

@@ -17,6 +17,9 @@ import java.util.ArrayList;
 
 /// `systole remove`: takes a VM out of the cluster, and leaves it running unless `--stop` is given. Even with `--no-wait` it
 /// returns only when the VM has left the cluster, because no daemon would finish the removal.
+///
+/// The removal has two steps, which [ResourceRelease] explains: the resource leaves the configuration, and then its history
+/// is erased.
 final class RemoveCommand extends ClusterCommand {
     private final Value<String> vm =
             options.positional(
@@ -40,6 +43,7 @@ final class RemoveCommand extends ClusterCommand {
         OperatedCluster cluster = connect();
         var vms = new ArrayList<>(cluster.snapshot().observe().configured().vms());
         String name = vm.given().orElseThrow();
+        // An interrupted removal can be finished, although the VM is no longer configured.
         if (!vms.contains(name) && ResourceRelease.resources(cluster.document()).contains(name)) {
             if (stop.isGiven())
                 err().println(
@@ -55,6 +59,8 @@ final class RemoveCommand extends ClusterCommand {
                 new RequestExecution.Steps() {
                     @Override
                     public void afterChange() throws InterruptedException {
+                        // Repeat until the VM has left the configuration, which objection()
+                        // reports. With --stop, the request has only stopped the VM.
                         for (int attempt = 1;
                                 request.objection(cluster.document()).isEmpty();
                                 attempt++) {

@@ -6,9 +6,10 @@ import java.util.Optional;
 
 /// What the options of `systole add` and `systole edit` say about a VM's TPM state and UEFI variables.
 ///
-/// @param directory  for the copies, if the operator has chosen one
-/// @param resets     the saved files that are given up
-/// @param takesGuest whether the running guest's files replace the copies, even if it was started without them
+/// @param directory  the directory for the state copies, if the operator has chosen one
+/// @param resets     the saved files to discard, by `--reset-tpm` and `--reset-nvram`
+/// @param takesGuest whether `--from-guest` is given: if the guest was started without its saved files, its present
+///                   files replace them
 record StateOptions(Optional<String> directory, List<HostUse.Role> resets, boolean takesGuest) {
     static StateOptions in(Optional<String> directory) {
         return new StateOptions(directory, List.of(), false);

@@ -44,7 +44,7 @@ final class StorageLocator {
         this.locations = hosts.read(hosts.online(), _ -> calls);
     }
 
-    /// Returns the paths that the other methods query for a definition.
+    /// Returns the paths that the other methods query for a definition: each file or device, and its directory.
     static Stream<String> sources(List<HostUse> uses) {
         return uses.stream()
                 .filter(it ->
@@ -66,22 +66,22 @@ final class StorageLocator {
     /// @throws Failure if the resource that provides the path runs nowhere
     List<NodeName> hostsWithAccess(String path, NodeName preferred) {
         Optional<String> resource = on(preferred).resource(path);
-        var able = new ArrayList<>(hosts.answering());
-        resource.ifPresent(it -> able.retainAll(ActiveOnHost.hosts(document, it)));
-        if (able.isEmpty())
+        var withAccess = new ArrayList<>(hosts.answering());
+        resource.ifPresent(it -> withAccess.retainAll(ActiveOnHost.hosts(document, it)));
+        if (withAccess.isEmpty())
             throw new Failure(
                     ExitCodes.BLOCKED,
                     "%s lies on %s, which runs nowhere. Start that first."
                             .formatted(path, resource.orElseThrow()));
-        able.sort(Comparator.comparing(it -> !it.equals(preferred)));
-        return able;
+        withAccess.sort(Comparator.comparing(it -> !it.equals(preferred)));
+        return withAccess;
     }
 
     /// Returns the hosts on which a definition is read and written. For a file on shared storage, this is a single host.
     DefinitionCopies.FileHosts fileHosts(String file, NodeName preferred) {
-        List<NodeName> able = hostsWithAccess(file, preferred);
+        List<NodeName> withAccess = hostsWithAccess(file, preferred);
         boolean isShared = on(preferred).isShared(file);
-        return new DefinitionCopies.FileHosts(isShared ? List.of(able.getFirst()) : able, isShared);
+        return new DefinitionCopies.FileHosts(isShared ? List.of(withAccess.getFirst()) : withAccess, isShared);
     }
 
     /// Returns the resources that provide the VM's files. Optional images count too, because QEMU keeps their storage busy.
@@ -104,6 +104,8 @@ final class StorageLocator {
                 .toList();
     }
 
+    /// Returns why another host could not use this file or device, as sentences. If a resource provides the storage, only
+    /// the hosts on which that resource runs must have the file.
     private Optional<String> obstacle(HostUse use, NodeName home) {
         String source = use.source();
         if (use.role() == HostUse.Role.HOST_DISK)
@@ -146,11 +148,13 @@ final class StorageLocator {
                 warnings.add(
                         "Warning: no DRBD resource of the cluster was found for %s, so %s is not tied to its promoted role."
                                 .formatted(use.source(), vm));
-            boolean mayMigrate =
+            // libvirt checks for shared storage only if the migration options don't switch that
+            // off.
+            boolean needsSharedStorage =
                     definition.canMigrate()
                             && definition.guestKind().refusesUnsharedDisks()
                             && !options.matches(".*--(unsafe|copy-storage).*");
-            if (mayMigrate && place.exists() && !place.isSharedForLibvirt())
+            if (needsSharedStorage && place.exists() && !place.isSharedForLibvirt())
                 warnings.add(
                         "Warning: libvirt does not take %s for shared storage, and may refuse to migrate %s as unsafe. With cache='none' on its disks, the parameter migrate_options=--unsafe is safe."
                                 .formatted(place.type(), vm));

@@ -42,7 +42,7 @@ final class TargetHosts {
 
     final OperatedCluster cluster;
 
-    /// This host.
+    /// The host on which the command runs or, if that is not known, the first host of the cluster.
     final NodeName here;
 
     private final DomainHosts domainHosts;
@@ -143,6 +143,9 @@ final class TargetHosts {
         return ask(hosts, calls, UNCHANGED);
     }
 
+    /// Sends calls that change the hosts. An error throws a [Failure].
+    ///
+    /// @param remedy the sentence that follows an error
     void change(Map<NodeName, List<Call>> calls, String remedy) {
         ask(List.copyOf(calls.keySet()), it -> calls.getOrDefault(it, List.of()), remedy);
     }

@@ -35,6 +35,10 @@ final class VmImporter {
             "The cluster is unchanged. Repeat the command to continue.";
 
     /// The options of the command.
+    ///
+    /// @param id the name of the resource, from `--name`
+    /// @param directory where the hosts keep the definition
+    /// @param isStopped whether a guest that is shut off stays off
     record Choices(
             Optional<String> id,
             Optional<String> directory,
@@ -43,6 +47,10 @@ final class VmImporter {
             boolean isStopped,
             boolean isForced) {}
 
+    /// A domain that is not in the cluster yet.
+    ///
+    /// @param host the host on which it runs, if any
+    /// @param guest the XML of the running guest, if it runs under libvirt
     private record Candidate(
             String id, Found found, Optional<NodeName> host, Optional<Definition> guest) {
         /// Returns the host's files and devices that the VM uses, including those attached only to the running guest.
@@ -74,6 +82,10 @@ final class VmImporter {
         this.resources = new VmResources(hosts.cluster.snapshot());
     }
 
+    /// Validates a domain, and notes it for [#run]. A domain that the cluster has already is no error, so that an
+    /// interrupted command can be repeated.
+    ///
+    /// @param fromFile the definition that `--file` gives
     void add(String domain, Optional<Found> fromFile) {
         String name = choices.id().orElse(domain);
         Optional<String> owner = domains.owner(domain);
@@ -226,12 +238,13 @@ final class VmImporter {
         return added;
     }
 
+    /// Plans the addition of all noted domains, executes it, and returns the exit code.
     int run(RequestExecution execution) throws InterruptedException {
         var storage = new StorageLocator(hosts, candidates.stream().flatMap(this::sources));
-        var keepers = new LinkedHashMap<String, DefinitionCopies.FileHosts>();
+        var fileHosts = new LinkedHashMap<String, DefinitionCopies.FileHosts>();
         for (Candidate vm : candidates)
-            keepers.put(path(vm, storage), storage.fileHosts(path(vm, storage), vm.home()));
-        var copies = new DefinitionCopies(hosts, keepers);
+            fileHosts.put(path(vm, storage), storage.fileHosts(path(vm, storage), vm.home()));
+        var copies = new DefinitionCopies(hosts, fileHosts);
         var takeover =
                 new LibvirtTakeover(hosts, storage, StateOptions.in(choices.stateDirectory()));
         List<NewVm> vms =
