@@ -41,7 +41,7 @@ final class ApiService {
     private final Duration pause;
     private final TaskStatus status;
     private final Consumer<String> log;
-    private volatile Optional<ServerCertificate> served = Optional.empty();
+    private volatile Optional<ServerCertificate> servedCertificate = Optional.empty();
 
     /// @param state the directory for the certificate
     /// @param pause between two attempts
@@ -62,12 +62,12 @@ final class ApiService {
         this.log = log;
     }
 
-    /// Returns once both listeners are up.
+    /// Starts both listeners, and returns the address and certificate to announce once they are up.
     ///
     /// @param peers the other hosts' daemons, which may sign in
     Identity start(Peers peers) throws InterruptedException {
-        ApiServer server = untilItWorks(socket.toString(), () -> serveThisHost(peers));
-        return untilItWorks(text(settings.listen()), () -> serveAll(server));
+        ApiServer server = retryUntilSuccess(socket.toString(), () -> serveUnixSocket(peers));
+        return retryUntilSuccess(text(settings.listen()), () -> serveTls(server));
     }
 
     @FunctionalInterface
@@ -75,7 +75,7 @@ final class ApiService {
         T make() throws GeneralSecurityException, IOException, InterruptedException;
     }
 
-    private <T> T untilItWorks(String place, Attempt<T> attempt) throws InterruptedException {
+    private <T> T retryUntilSuccess(String place, Attempt<T> attempt) throws InterruptedException {
         while (true) {
             try {
                 T result = attempt.make();
@@ -92,7 +92,7 @@ final class ApiService {
         }
     }
 
-    private ApiServer serveThisHost(Peers peers) throws IOException {
+    private ApiServer serveUnixSocket(Peers peers) throws IOException {
         var users = new HostUsers(cluster.cluster()::document, log);
         var server =
                 ApiServer.start(
@@ -104,11 +104,11 @@ final class ApiService {
         return server;
     }
 
-    private Identity serveAll(ApiServer server)
+    private Identity serveTls(ApiServer server)
             throws GeneralSecurityException, IOException, InterruptedException {
         InetSocketAddress address = settings.listen();
         ServerCertificate certificate = certificate();
-        served = Optional.of(certificate);
+        servedCertificate = Optional.of(certificate);
         char[] password = ServerCertificate.PASSWORD.toCharArray();
         server.listen(new Listener.Tls(address, certificate.store(), password));
         log.accept(
@@ -119,8 +119,10 @@ final class ApiService {
                 isLocal ? Optional.empty() : Optional.of(forPeers(address)), certificate);
     }
 
+    /// Returns whether the password is a valid [PeerProof]. A proof is made for this daemon's certificate, so none is
+    /// accepted before that is loaded.
     private boolean isProof(String password, Peers peers) {
-        Optional<ServerCertificate> own = served;
+        Optional<ServerCertificate> own = servedCertificate;
         try {
             return own.isPresent() && PeerProof.isValid(password, own.get(), peers, Instant.now());
         } catch (ToolException unknown) {

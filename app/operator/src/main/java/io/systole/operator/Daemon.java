@@ -48,6 +48,7 @@ final class Daemon {
     /// How long Corosync takes to give up a silent host. It is added to each CIB in the journal.
     private volatile Optional<Duration> lossDelay = Optional.empty();
 
+    /// This daemon's address and certificate; empty until the API is served.
     private volatile Optional<Identity> self = Optional.empty();
 
     /// The size of the heap after the last collection that [#releaseMemory] has asked for.
@@ -65,7 +66,7 @@ final class Daemon {
                         HISTORY, kept, thisHost, new Peers(tools), MissedHistory.PAUSES, log);
     }
 
-    /// Returns when everything runs.
+    /// Connects to the cluster, waiting for Pacemaker if necessary, and starts the threads of all tasks.
     void start() {
         history.open();
         LiveCluster cluster = connect();
@@ -105,14 +106,16 @@ final class Daemon {
     private LiveCluster connect() {
         while (true) {
             try {
-                return LiveCluster.connect(this::write);
+                return LiveCluster.connect(this::writeToJournal);
             } catch (ToolException absent) {
                 connection.report(absent.getMessage());
             }
         }
     }
 
-    private void write(CibUpdate update) {
+    /// Writes an update to the journal. An update without a patch means that the whole CIB was read again, as after a new
+    /// connection. Changes may then have been missed, so the other hosts are asked for them.
+    private void writeToJournal(CibUpdate update) {
         boolean isFullRead = update.patch().isEmpty();
         if (isFullRead) lossDelay = CorosyncTimeouts.untilLoss(Programs.ofThisHost());
         history.write(
@@ -169,12 +172,12 @@ final class Daemon {
                 tasks.task("requests", recovery),
                 "Operator requests do not continue",
                 () -> {
-                    if (isConnected(cluster)) driver.step();
+                    if (checkConnection(cluster)) driver.step();
                 });
     }
 
-    /// Logs the loss of the connection, and its return.
-    private boolean isConnected(LiveCluster cluster) {
+    /// Returns whether the cluster is connected, and logs the loss and the return of the connection.
+    private boolean checkConnection(LiveCluster cluster) {
         Optional<String> problem = cluster.problem();
         if (problem.isPresent())
             connection.report(

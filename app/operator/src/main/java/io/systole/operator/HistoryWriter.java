@@ -37,8 +37,8 @@ final class HistoryWriter {
         this.status = tasks.task("history", "The history is written again.");
     }
 
-    /// Opens the journal without waiting for Pacemaker. Opening also takes other users' read access from the files that earlier
-    /// versions of Systole wrote.
+    /// Opens the journal without waiting for Pacemaker. Opening also restricts the permissions of files that earlier
+    /// versions of Systole left readable for other users.
     synchronized void open() {
         try {
             journal = new Journal(directory, kept);
@@ -50,7 +50,8 @@ final class HistoryWriter {
     synchronized void write(CibUpdate update) {
         Instant now = clock.instant();
         if (now.isBefore(nextAttempt)) return;
-        // Until this host has joined the cluster, its Pacemaker has only an old CIB from disk.
+        // Without a DC this host may not have joined the cluster, and then has only an old CIB from
+        // disk. Such a CIB is not recorded, and the next update begins a new file.
         boolean isOld = CibValues.dc(update.document()).isEmpty();
         try {
             if (journal == null) journal = new Journal(directory, kept);

@@ -41,6 +41,9 @@ record HostTasks(
 
     private static final RootHelper HELPER = RootHelper.ofThisHost();
 
+    /// Starts all tasks. Most report to two statuses, which may have the same name: one for their expected failures, and
+    /// one for unexpected exceptions in their step.
+    ///
     /// @param balancer runs after each measurement of the load
     void start(Balancer balancer) {
         superviseMigrations();
@@ -51,6 +54,10 @@ record HostTasks(
         publishFailures();
     }
 
+    /// Starts a task whose step is skipped while Pacemaker is unreachable.
+    ///
+    /// @param consequence what does not work while the step throws
+    /// @param recovery the sentence to log when the step succeeds again
     private void repeat(
             String name, Pause pause, String consequence, String recovery, Runnable step) {
         new PeriodicTask(
@@ -130,6 +137,7 @@ record HostTasks(
         return follower;
     }
 
+    /// Compares the running guests with their definitions, and passes the findings on, because disk jobs are host facts.
     private static void inspectGuests(GuestFollower follower, FactReporter facts) {
         follower.update();
         facts.inspected(follower.findings(), follower.inspectedAt());
@@ -154,6 +162,8 @@ record HostTasks(
         return repairer;
     }
 
+    /// Starts the prechecks, whose report also carries the findings of the two other tasks. After a lost connection the
+    /// report is published again, because a restart of Pacemaker loses it.
     private void runPrechecks(FactReporter facts, GuestFollower follower, CopyRepairer repairer) {
         var findings =
                 new PrecheckRunner.FurtherFindings() {

@@ -81,7 +81,8 @@ final class MissedHistory {
         triggers.release();
     }
 
-    /// Runs forever.
+    /// Makes a series of attempts after each [#trigger], forever. A trigger during a series restarts the series. Only the
+    /// last attempt reports a host that can't be reached.
     ///
     /// @param self empty until this daemon has its certificate and its port
     void run(Supplier<Optional<Identity>> self) throws InterruptedException {
@@ -101,7 +102,7 @@ final class MissedHistory {
             Optional<NodeName> name = thisHost.name();
             if (name.isEmpty()) return;
             Map<NodeName, Peer> others = peers.others(name.get());
-            self.ifPresent(it -> others.forEach((host, peer) -> ask(it, host, peer, isLast)));
+            self.ifPresent(it -> others.forEach((host, peer) -> fillGapsFrom(it, host, peer, isLast)));
             if (isLast && others.isEmpty()) reportGaps();
         } catch (ToolException early) {
             // Before the last attempt, Pacemaker may just not be ready yet.
@@ -117,7 +118,7 @@ final class MissedHistory {
         }
     }
 
-    private void ask(Identity self, NodeName host, Peer peer, boolean isLast) {
+    private void fillGapsFrom(Identity self, NodeName host, Peer peer, boolean isLast) {
         try {
             Instant oldest =
                     LocalDate.now(ZoneOffset.UTC)

@@ -19,9 +19,10 @@ record PeriodicTask(
     /// The scheduler recurses along chains of dependencies. Only the part of the stack that is used costs memory.
     private static final int STACK = 64 * 1024 * 1024;
 
+    /// A step counts as slow from this duration on.
     private static final Duration SLOW_STEP = Duration.ofMillis(250);
 
-    /// Short, because some tasks protect data.
+    /// The limit for the time that [#rest] adds. It is short, because some tasks protect data.
     private static final Duration LONGEST_REST = Duration.ofSeconds(10);
 
     /// The wait between two steps.

@@ -18,7 +18,8 @@ final class AbsentControllers {
 
     private final Map<String, Instant> absentSince = new HashMap<>();
 
-    /// Returns a host that scheduling should still wait for.
+    /// Records since when each controller has been absent, and returns a host that scheduling should still wait for. Call
+    /// it for each request.
     Optional<String> awaited(Element document, Instant now) {
         Optional<String> awaited = Optional.empty();
         for (Element state : document.child("status").map(Element::children).orElse(List.of())) {
@@ -33,6 +34,8 @@ final class AbsentControllers {
         return awaited;
     }
 
+    /// Returns whether a cluster node is in Corosync's membership (`in_ccm`) without a controller (`crmd`), although it has
+    /// not asked to shut down (`expected`).
     private static boolean isWithoutController(Element state) {
         return state.is("node_state")
                 && state.attribute("remote_node").isEmpty()

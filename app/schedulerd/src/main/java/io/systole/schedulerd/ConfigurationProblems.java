@@ -24,6 +24,7 @@ final class ConfigurationProblems {
         this.log = log;
     }
 
+    /// Validates the configuration alone, without the status section.
     static List<Problem> of(Element document) {
         return CibValidator.validate(CibValues.withStatus(document, Element.of("status")), NAME);
     }
@@ -37,13 +38,14 @@ final class ConfigurationProblems {
                         .toList();
         if (now.equals(version)) return series;
         version = now;
-        var novelty = CibReader.newerVersionWarning(document, NAME);
+        var versionWarning = CibReader.newerVersionWarning(document, NAME);
+        // The warning about a newer Pacemaker is logged separately, and does not affect the series.
         var worst =
                 of(document).stream()
-                        .filter(problem -> !novelty.equals(Optional.of(problem)))
+                        .filter(problem -> !versionWarning.equals(Optional.of(problem)))
                         .min(Comparator.comparing(Problem::severity));
         var lines =
-                Stream.concat(novelty.stream(), worst.stream())
+                Stream.concat(versionWarning.stream(), worst.stream())
                         .map(it ->
                                 "%s. %s `systole doctor` shows the details."
                                         .formatted(it.what(), it.consequence()))

@@ -28,7 +28,10 @@ record DaemonDecision(
         Optional<AtRest> atRest,
         Optional<SchedulerNotice> notice,
         Optional<Instant> askAgain) {
+    /// What [PublishedAttributes] writes to node attributes while the cluster is idle.
+    ///
     /// @param stays the resources that are held on a node which they should leave
+    /// @param alarms the unconfirmed failures; those that were false alarms are subtracted from the fail counts
     record AtRest(List<HeldResource> stays, List<UnconfirmedFailureState> alarms) {
         static final AtRest NOTHING = new AtRest(List.of(), List.of());
     }

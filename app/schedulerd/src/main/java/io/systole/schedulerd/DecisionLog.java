@@ -23,6 +23,8 @@ final class DecisionLog {
 
     private Optional<SchedulerNotice> logged = Optional.empty();
     private Optional<Slot> saved = Optional.empty();
+
+    /// The latest save, which yields whether it has succeeded.
     private CompletableFuture<Boolean> saving = CompletableFuture.completedFuture(true);
 
     DecisionLog(InputArchive archive, PacemakerLog log) {
@@ -64,10 +66,10 @@ final class DecisionLog {
         saved = Optional.of(slot);
         saving =
                 CompletableFuture.supplyAsync(
-                        () -> isSaved(request, decision, slot, wasDiskUsable));
+                        () -> trySave(request, decision, slot, wasDiskUsable));
     }
 
-    private boolean isSaved(
+    private boolean trySave(
             SchedulerRequest request, DaemonDecision decision, Slot slot, boolean wasDiskUsable) {
         try {
             archive.save(slot, request.document(), decision.at());

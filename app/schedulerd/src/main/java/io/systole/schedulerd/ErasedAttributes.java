@@ -23,8 +23,11 @@ final class ErasedAttributes {
 
     private final Map<String, Instant> erasedSince = new HashMap<>();
 
-    /// Returns a host that scheduling should still wait for.
+    /// Records since when each host's attributes have been missing, and returns a host that scheduling should still wait
+    /// for. Call it for each request.
     Optional<String> awaited(Element document, Instant now) {
+        // Older releases of Pacemaker don't set that attribute, so its absence proves nothing
+        // there.
         boolean isConclusive =
                 CibValues.option(document, "dc-version")
                         .flatMap(PacemakerVersion::parse)

@@ -46,7 +46,7 @@ final class PacemakerLog {
     static PacemakerLog ofEnvironment(
             Map<String, String> environment, String host, BiConsumer<Integer, String> syslog) {
         String facility = environment.getOrDefault("PCMK_logfacility", "daemon");
-        int least = SEVERITIES.indexOf(environment.getOrDefault("PCMK_logpriority", "notice"));
+        int threshold = SEVERITIES.indexOf(environment.getOrDefault("PCMK_logpriority", "notice"));
         return new PacemakerLog(
                 Optional.ofNullable(environment.get("PCMK_logfile"))
                         .filter(name -> !name.isEmpty() && !name.equals("none"))
@@ -54,12 +54,14 @@ final class PacemakerLog {
                 host,
                 (severity, text) -> {
                     int level = SEVERITIES.indexOf(severity);
-                    if (!facility.equals("none") && (least < 0 || level <= least))
-                        syslog.accept(8 * number(facility) + level, severity + ": " + text);
+                    if (!facility.equals("none") && (threshold < 0 || level <= threshold))
+                        syslog.accept(8 * facilityCode(facility) + level, severity + ": " + text);
                 });
     }
 
-    private static int number(String facility) {
+    /// Returns syslog's code of a facility; an unknown name counts as `daemon`. A priority is 8 times this code plus the
+    /// severity.
+    private static int facilityCode(String facility) {
         if (facility.matches("local[0-7]")) return 16 + facility.charAt(5) - '0';
         return facility.equals("user") ? 1 : 3;
     }

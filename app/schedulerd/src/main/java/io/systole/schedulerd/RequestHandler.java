@@ -41,7 +41,7 @@ import java.util.concurrent.TimeoutException;
 /// Computes the decision for each request of Pacemaker's controller. If Systole's scheduler can't read the CIB, fails or takes
 /// too long, Pacemaker's own scheduler decides. If that fails too, the result is an empty graph and a later retry.
 final class RequestHandler {
-    /// How long to wait before the next attempt where there is no decision.
+    /// The time until the next attempt if no scheduler has made a decision.
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private static final Duration QUICK_RECHECK = Duration.ofSeconds(2);
@@ -71,9 +71,9 @@ final class RequestHandler {
     private final ConfigurationProblems problems;
 
     /// The violation, last logged, that plan verification has let pass.
-    private Optional<String> accepted = Optional.empty();
+    private Optional<String> loggedViolation = Optional.empty();
 
-    private Optional<String> planWarning = Optional.empty();
+    private Optional<String> loggedWarning = Optional.empty();
     private final ExecutorService worker =
             Executors.newSingleThreadExecutor(task ->
                     Thread.ofPlatform()
@@ -82,7 +82,7 @@ final class RequestHandler {
                             .stackSize(STACK)
                             .unstarted(task));
     private int transition;
-    private int failures;
+    private int failuresInARow;
 
     /// How many fallback plans in a row had actions.
     private int stockPlans;
@@ -90,6 +90,8 @@ final class RequestHandler {
     private final AbsentControllers absences = new AbsentControllers();
     private final ErasedAttributes erasures = new ErasedAttributes();
     private final NodeAttributes attributes;
+
+    /// The latest calculation. It keeps running after a timeout, and Pacemaker's own scheduler decides until it has ended.
     private Future<?> calculation = CompletableFuture.completedFuture("none yet");
 
     RequestHandler(
@@ -107,11 +109,13 @@ final class RequestHandler {
         this.log = log;
         this.scheduling = scheduling;
         this.stock = new StockScheduler(settings.simulator());
-        // Start above the numbers of any earlier daemon: no cluster sends ten requests a second for
-        // long.
+        // Count from the time in tenths of a second, to start above the transition numbers of any
+        // earlier daemon: no cluster sends ten requests a second for long.
         this.transition = (int) (clock.millis() / 100 % 2_000_000_000);
     }
 
+    /// Returns the decision for a request. It is an empty graph for as long as [AbsentControllers] or [ErasedAttributes]
+    /// shows that the CIB is temporarily misleading.
     DaemonDecision decide(SchedulerRequest request) {
         transition++;
         Instant now = clock.instant();
@@ -146,7 +150,7 @@ final class RequestHandler {
         calculation = decided;
         try {
             DaemonDecision decision = decided.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-            failures = 0;
+            failuresInARow = 0;
             stockPlans = 0;
             return decision;
         } catch (TimeoutException tooLong) {
@@ -160,6 +164,7 @@ final class RequestHandler {
         }
     }
 
+    /// Lets Pacemaker's own scheduler decide for a CIB that Systole can't parse.
     DaemonDecision decide(SchedulerRequest.Reading.Unparsed unparsed) {
         transition++;
         return byStock(
@@ -199,7 +204,7 @@ final class RequestHandler {
         Cib cib = readCib(document);
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
         var decision = scheduling.decide(cib, now, policy, transition, request.version());
-        logAccepted(words(decision.accepted()));
+        logAccepted(firstViolation(decision.accepted()));
         logPlanWarning(decision.schedule().warning());
         var explanation = decision.schedule().explanation();
         var alarms = explanation.observation().unconfirmedFailures();
@@ -219,7 +224,7 @@ final class RequestHandler {
                         : Optional.of(
                                 new DaemonDecision.AtRest(
                                         decision.schedule().heldResources(), alarms)),
-                words(decision.prevented()).map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
+                firstViolation(decision.prevented()).map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
                 decision.graph()
                         .header("recheck-by")
                         .filter(_ -> policy == Policy.CONTINUITY)
@@ -227,25 +232,26 @@ final class RequestHandler {
     }
 
     /// Describes one of the violations: the alphabetically first, so that successive plans give the same text.
-    private static Optional<String> words(List<PlanViolation> violations) {
+    private static Optional<String> firstViolation(List<PlanViolation> violations) {
         return violations.stream().map(PlanViolation::words).min(Comparator.naturalOrder());
     }
 
     /// Logs a warning only once while successive plans have it.
     private void logPlanWarning(Optional<String> warning) {
-        if (!warning.equals(planWarning)) warning.ifPresent(log::warning);
-        planWarning = warning;
+        if (!warning.equals(loggedWarning)) warning.ifPresent(log::warning);
+        loggedWarning = warning;
     }
 
     private void logAccepted(Optional<String> violation) {
-        if (violation.isPresent() && !violation.equals(accepted))
+        if (violation.isPresent() && !violation.equals(loggedViolation))
             log.warning(
                     "The plan check lets a step pass because a recovery needs it: "
                             + violation.get()
                             + ".");
-        accepted = violation;
+        loggedViolation = violation;
     }
 
+    /// Returns the series for the saved input. A plan that fences a node is saved at least as a warning.
     private static InputSeries seriesOf(TransitionGraph graph, InputSeries ofConfiguration) {
         boolean fences = graph.steps().stream().anyMatch(Step::isFencing);
         return fences && ofConfiguration == InputSeries.INPUT
@@ -254,10 +260,10 @@ final class RequestHandler {
     }
 
     private DaemonDecision afterFailure(SchedulerRequest request, Instant now, Throwable failure) {
-        failures++;
+        failuresInARow++;
         String what = "Systole failed to decide (%s).".formatted(placeOf(failure));
         boolean shouldRetry =
-                failures <= RETRIES_BEFORE_FALLBACK && asksForContinuity(request, now);
+                failuresInARow <= RETRIES_BEFORE_FALLBACK && asksForContinuity(request, now);
         if (!shouldRetry) return fallBack(request, now, placeOf(failure));
         log.error(what + " No actions for now; retrying in 10 s.");
         return emptyDecision(request.document(), now, Optional.empty());
@@ -284,6 +290,10 @@ final class RequestHandler {
                 stock.decide(document), document, now, new SchedulerNotice(Kind.FAILING, why));
     }
 
+    /// Turns the graph of Pacemaker's own scheduler into a decision.
+    ///
+    /// @param answer the graph; empty if that scheduler has failed too
+    /// @param why why Systole's scheduler has not decided
     private DaemonDecision byStock(
             Optional<Element> answer, Element document, Instant now, SchedulerNotice why) {
         if (answer.isEmpty())
@@ -307,7 +317,7 @@ final class RequestHandler {
                 CibWriter.write(graph),
                 now,
                 InputSeries.ERROR,
-                kept(InputSeries.ERROR, document),
+                inputsToKeep(InputSeries.ERROR, document),
                 List.of(),
                 hasWork ? Optional.empty() : Optional.of(DaemonDecision.AtRest.NOTHING),
                 Optional.of(why),
@@ -315,7 +325,8 @@ final class RequestHandler {
     }
 
     /// Returns how many inputs of the series to keep, without evaluating rules, because the CIB may be unreadable.
-    private static int kept(InputSeries series, Element document) {
+    private static int inputsToKeep(InputSeries series, Element document) {
+        // A CIB without content is not worth saving.
         if (document.children().isEmpty()) return 0;
         return (int)
                 LenientParser.integer(CibValues.option(document, series.option()).orElse(""))
@@ -329,7 +340,7 @@ final class RequestHandler {
                 emptyGraph(now.plus(QUICK_RECHECK)),
                 now,
                 InputSeries.INPUT,
-                kept(InputSeries.INPUT, document),
+                inputsToKeep(InputSeries.INPUT, document),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
@@ -344,7 +355,7 @@ final class RequestHandler {
                 emptyGraph(again),
                 now,
                 InputSeries.ERROR,
-                kept(InputSeries.ERROR, document),
+                inputsToKeep(InputSeries.ERROR, document),
                 List.of(),
                 notice.map(_ -> DaemonDecision.AtRest.NOTHING),
                 notice,

@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 /// The server of `pacemaker-schedulerd`: receives the requests of Pacemaker's controller, replies with transition graphs, and
 /// logs and saves each decision.
 ///
-/// libqb's thread only receives, and another thread decides: the controller restarts if it can't deliver its next request. The
-/// reply goes out before anything touches the disk.
+/// libqb's thread only receives, and another thread decides, because the controller restarts if it can't deliver its next
+/// request. The reply is sent before the decision is logged and saved.
 final class SchedulerDaemon {
     /// The buffer size that Pacemaker's own daemons ask for.
     private static final int BUFFER_SIZE = 128 * 1024;
 
-    /// After this many replies without a pause, the next request has to wait for a garbage collection.
+    /// After this many requests without a garbage collection, one runs even if the next request is waiting.
     private static final int MOST_UNCOLLECTED = 3;
 
     /// The wait before a second collection: the last CIB can't be freed until it is saved.
@@ -45,8 +45,8 @@ final class SchedulerDaemon {
     private final LatestRequests requests = new LatestRequests();
     private final RecheckTimer recheck;
     private final WarmUp warmUp;
-    private int messages;
-    private int uncollected;
+    private int lastMessageId;
+    private int requestsSinceGc;
     private volatile @Nullable Throwable failure;
 
     SchedulerDaemon(SchedulerSettings settings, PacemakerLog log, InstantSource clock) {
@@ -155,14 +155,14 @@ final class SchedulerDaemon {
     private void answerNext() throws InterruptedException {
         PendingRequest asked = requests.take();
         watchdog.watch(() -> decide(asked));
-        uncollected++;
+        requestsSinceGc++;
     }
 
     /// Runs the garbage collector between requests. By itself the serial collector frees old CIBs only when the heap has reached
     /// its limit, a quarter of the host's memory.
     private void giveMemoryBack() throws InterruptedException {
-        if (!requests.isEmpty() && uncollected < MOST_UNCOLLECTED) return;
-        uncollected = 0;
+        if (!requests.isEmpty() && requestsSinceGc < MOST_UNCOLLECTED) return;
+        requestsSinceGc = 0;
         System.gc();
         if (requests.staysEmptyFor(UNTIL_SAVED)) System.gc();
     }
@@ -180,19 +180,22 @@ final class SchedulerDaemon {
         }
     }
 
+    /// Sends the decision, unless a newer request has arrived: the controller would drop the reply.
     private void answer(PendingRequest asked, SchedulerRequest request, DaemonDecision decision) {
         if (requests.isOutdated(asked) || Thread.currentThread().isInterrupted()) return;
         if (!deliver(asked, request, decision))
             deliver(asked, request, handler.undeliverable(request));
     }
 
-    /// @return false if the answer is too large for the client
+    /// Sends the reply, and then logs the decision, publishes its attributes and sets the timer for the next request.
+    ///
+    /// @return false if the reply is too large for the client, in which case nothing is sent
     private boolean deliver(
             PendingRequest asked, SchedulerRequest request, DaemonDecision decision) {
         InputArchive.Slot slot = decisionLog.slotFor(request, decision);
         String text = new SchedulerReply(request, decision.graph(), slot.path().toString()).toXml();
         var frames =
-                MessageWriter.event(asked.message().layout(), ++messages, text, asked.bufferSize());
+                MessageWriter.event(asked.message().layout(), ++lastMessageId, text, asked.bufferSize());
         if (frames.getFirst().length > asked.bufferSize()) return false;
         server.sendEvents(asked.client(), frames);
         decisionLog.logAndSave(request, decision, slot);

@@ -21,7 +21,8 @@ record SchedulerSettings(
         Duration calculation,
         Duration stallLimit,
         int warmUps) {
-    /// Both limits are below two minutes. If the controller has no reply by then, Pacemaker ends on the controller's host.
+    /// This limit and [#STALL_LIMIT] are below two minutes: if the controller has no reply by then, Pacemaker shuts down on
+    /// the controller's host.
     private static final Duration CALCULATION = Duration.ofSeconds(60);
 
     private static final Duration STALL_LIMIT = Duration.ofSeconds(100);

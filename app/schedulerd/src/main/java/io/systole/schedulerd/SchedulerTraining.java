@@ -17,7 +17,8 @@ import java.util.Optional;
 public final class SchedulerTraining {
     private static final int BUFFER_SIZE = 128 * 1024;
 
-    /// For each answer. It can't grow further on a slow host: the real daemon would end itself after 100 s.
+    /// The time limit for each answer. It is not extended on a slow host, because the daemon's [Watchdog] ends the daemon
+    /// after 100 s.
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private static final int TIMED_OUT = 75;

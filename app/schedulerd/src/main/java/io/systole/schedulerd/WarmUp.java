@@ -20,7 +20,8 @@ final class WarmUp {
     /// Three cases (a lost host, a drained host, no event), each under both policies.
     static final int DIFFERENT_REQUESTS = 6;
 
-    /// On a slow host no case is repeated after this time, because the daemon competes with Pacemaker's others.
+    /// After this time the warm-up ends as soon as each case has run once, so that on a slow host it does not compete with
+    /// Pacemaker's other daemons.
     private static final Duration BUDGET = Duration.ofSeconds(10);
 
     private final InstantSource clock;
@@ -71,13 +72,13 @@ final class WarmUp {
         String policy =
                 "<nvpair id=\"policy\" name=\"scheduling-policy\" value=\"%s\"/>"
                         .formatted(number % 2 == 0 ? "continuity" : "pacemaker");
-        String calm = withPastMigration(example()).replace(option, policy + option);
+        String idleCluster = withPastMigration(example()).replace(option, policy + option);
         return "<request crm_task=\"pe_calc\" reference=\"1\" version=\"3.20.5\"><crm_xml>%s</crm_xml></request>"
                 .formatted(
                         switch (number % 3) {
-                            case 0 -> withLostHost(calm);
-                            case 1 -> withDrainedHost(calm);
-                            default -> calm;
+                            case 0 -> withLostHost(idleCluster);
+                            case 1 -> withDrainedHost(idleCluster);
+                            default -> idleCluster;
                         });
     }
 

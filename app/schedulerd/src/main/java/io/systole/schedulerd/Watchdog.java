@@ -6,10 +6,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Ends the scheduler daemon when a task takes too long.
+/// Ends the scheduler daemon when a task takes too long. Pacemaker restarts a dead daemon within a second, but a hanging
+/// daemon makes Pacemaker shut down on this host.
 ///
-/// Pacemaker restarts a dead daemon within a second, but a hanging daemon causes Pacemaker to end on this host. The timer here
-/// also wakes every ten seconds. So the launcher script can detect that no thread runs at all, and then kills the process.
+/// The timer's thread also wakes every ten seconds without a task. If no thread runs at all, the launcher script therefore
+/// knows that the whole JVM is frozen, and kills it.
 final class Watchdog {
     private final Duration limit;
     private final Runnable end;

@@ -27,13 +27,16 @@ public final class OwnCertificate {
         file = directory.resolve("certificate.p12");
     }
 
+    /// Returns the certificate, after creating it if it is missing or expires within a year.
+    ///
     /// @param host the name of this host
     public ServerCertificate get(String host, Instant now)
             throws GeneralSecurityException, IOException, InterruptedException {
         try {
             Files.readAttributes(file, BasicFileAttributes.class);
         } catch (NoSuchFileException first) {
-            // After any other error the certificate that clients trust may still exist.
+            // Only a missing file is created. After any other error, the certificate that clients
+            // trust may still exist, and must not be replaced.
             make(host);
         }
         var certificate = ServerCertificate.read(file);

@@ -24,7 +24,8 @@ final class HelperServer {
     /// The idle time before it exits: longer than the pause between two prechecks.
     private static final Duration IDLE = Duration.ofMinutes(2);
 
-    /// A hung mount must not hold up the caller forever. It grows with the [HostSlowness].
+    /// How long a request may take, so that a hung mount does not block the caller forever. On an overloaded host the limit
+    /// is multiplied by the factor of [HostSlowness].
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     /// In bytes: enough for the names and versions of many thousand VMs.
@@ -50,7 +51,7 @@ final class HelperServer {
         }
     }
 
-    private String ask(SocketChannel connection) {
+    private String readAndExecute(SocketChannel connection) {
         var request = new ByteArrayOutputStream();
         var input = new BufferedInputStream(Channels.newInputStream(connection));
         try {
@@ -64,8 +65,10 @@ final class HelperServer {
         return service.ask(request.toString(UTF_8));
     }
 
+    /// Waits for the answer, or returns an error text when the time is up. The load is measured again after each [#LIMIT].
     private static String await(CompletableFuture<String> answer) {
         for (int round = 1; ; round++) {
+            // The timeout completes a copy, so that the real answer can still arrive.
             answer.copy().completeOnTimeout("", LIMIT.toSeconds(), TimeUnit.SECONDS).join();
             if (answer.isDone()) return answer.join();
             HostSlowness slowness = HostSlowness.now();
@@ -77,7 +80,7 @@ final class HelperServer {
     private void answer(SocketChannel connection) {
         try (connection) {
             var answer =
-                    CompletableFuture.supplyAsync(() -> ask(connection), threads)
+                    CompletableFuture.supplyAsync(() -> readAndExecute(connection), threads)
                             .exceptionally(bug ->
                                     "a bug in Systole, please report it with the archive of `systole report`: "
                                             + bug.getCause());

@@ -24,8 +24,9 @@ record Pam(String service) {
     private static final int PROMPT_WITHOUT_ECHO = 1;
     private static final int NO_EMPTY_PASSWORDS = 1;
 
-    /// `struct pam_message`: a style and a text. `struct pam_response`: a text and an unused number.
-    private static final long PAIR = 16;
+    /// The size in bytes of both `struct pam_message` (a style and a text) and `struct pam_response` (a text and an unused
+    /// number), on 64-bit hosts.
+    private static final long STRUCT_SIZE = 16;
 
     private static final Linker LINKER = Linker.nativeLinker();
     private static final SymbolLookup LIBRARY =
@@ -55,18 +56,19 @@ record Pam(String service) {
 
     boolean accepts(String user, String password) {
         try (var arena = Arena.ofConfined()) {
+            // `struct pam_conv`: the callback, and a pointer to its data, which is not used.
             MemorySegment conversation = arena.allocate(ADDRESS, 2);
             conversation.set(ADDRESS, 0, new Conversation(arena.allocateFrom(password)).in(arena));
-            MemorySegment place = arena.allocate(ADDRESS);
+            MemorySegment handlePointer = arena.allocate(ADDRESS);
             int result =
                     (int)
                             START.invokeExact(
                                     arena.allocateFrom(service),
                                     arena.allocateFrom(user),
                                     conversation,
-                                    place);
+                                    handlePointer);
             if (result != SUCCESS) return false;
-            MemorySegment handle = place.get(ADDRESS, 0);
+            MemorySegment handle = handlePointer.get(ADDRESS, 0);
             result = (int) AUTHENTICATE.invokeExact(handle, NO_EMPTY_PASSWORDS);
             if (result == SUCCESS) result = (int) ACCOUNT.invokeExact(handle, NO_EMPTY_PASSWORDS);
             int _ = (int) END.invokeExact(handle, result);
@@ -84,18 +86,19 @@ record Pam(String service) {
             return LINKER.upcallStub(answer, CONVERSATION, arena);
         }
 
-        /// PAM frees the responses. Nothing may be thrown: that would end the JVM.
+        /// The callback that PAM calls. The responses are allocated by the C library, because PAM frees them. An exception
+        /// must not escape, because it would end the JVM.
         @SuppressWarnings("unused") // PAM calls it
         int answer(int count, MemorySegment prompts, MemorySegment answers, MemorySegment data) {
             try {
-                var list = (MemorySegment) CALLOC.invokeExact((long) count, PAIR);
-                MemorySegment responses = list.reinterpret(count * PAIR);
+                var list = (MemorySegment) CALLOC.invokeExact((long) count, STRUCT_SIZE);
+                MemorySegment responses = list.reinterpret(count * STRUCT_SIZE);
                 MemorySegment messages = prompts.reinterpret(count * ADDRESS.byteSize());
                 for (int i = 0; i < count; i++) {
-                    MemorySegment message = messages.getAtIndex(ADDRESS, i).reinterpret(PAIR);
+                    MemorySegment message = messages.getAtIndex(ADDRESS, i).reinterpret(STRUCT_SIZE);
                     if (message.get(JAVA_INT, 0) == PROMPT_WITHOUT_ECHO)
                         responses.set(
-                                ADDRESS, i * PAIR, (MemorySegment) STRDUP.invokeExact(password));
+                                ADDRESS, i * STRUCT_SIZE, (MemorySegment) STRDUP.invokeExact(password));
                 }
                 answers.reinterpret(ADDRESS.byteSize()).set(ADDRESS, 0, list);
                 return SUCCESS;
