@@ -17,8 +17,11 @@ import java.util.function.Supplier;
 public final class Api {
     private Api() {}
 
-    /// @param host     the cluster host on which the server runs, if any
-    /// @param operated gives the cluster for one request of a user
+    /// Returns all routes.
+    ///
+    /// @param past the past CIBs, for the routes of the history
+    /// @param host supplies the cluster host on which the server runs, if any
+    /// @param operated returns the access to the cluster for one request of a user
     public static List<Route> routes(
             Cluster cluster,
             ClusterFeed feed,

@@ -9,8 +9,10 @@ import java.util.Optional;
 
 /// The response that the handler of a [Route] returns. Errors are thrown as a [Refusal] instead.
 public sealed interface ApiResponse {
-    /// @param json a record of type A, in one line
-    /// @param tag  its `ETag`
+    /// A JSON body.
+    ///
+    /// @param json a record of type A, serialized on one line
+    /// @param tag the value of the header `ETag`, if any
     @SuppressWarnings("UnusedTypeParameter") // A route promises answers of one type.
     record Data<A extends Record>(String json, Optional<String> tag) implements ApiResponse {
         Data<A> withTag(String value) {
@@ -30,8 +32,10 @@ public sealed interface ApiResponse {
     /// Status 204: the request is done, and there is no content.
     record Done() implements ApiResponse {}
 
-    /// @param type    of the text, as `application/xml`
-    /// @param headers in addition
+    /// A text body.
+    ///
+    /// @param type the media type, such as `application/xml`
+    /// @param headers additional response headers
     record Text(String type, String text, Map<String, String> headers) implements ApiResponse {}
 
     /// A stream of bytes, in a format that only Systole's own programs read.

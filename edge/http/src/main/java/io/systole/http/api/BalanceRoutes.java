@@ -35,7 +35,8 @@ final class BalanceRoutes {
 
     private static Data<BalancePlan> plan(Snapshot cluster, QueryExecutor executor)
             throws InterruptedException {
-        // A load report expires without any change of the CIB or of the reports.
+        // The loads are part of the cache key, because a load report expires without any change of
+        // the CIB or of the reports.
         var loads = cluster.hostReports(LoadReport.TYPE).stream().map(HostReport::current).toList();
         return executor.cached(
                 cluster.document(),
@@ -43,6 +44,7 @@ final class BalanceRoutes {
                 () -> BalancePlan.of(ClusterView.of(cluster), BalancePlan.MOST_MOVES, Set.of()));
     }
 
+    /// Submits the first move of a new plan. If there is none, the refusal has the text of the plan.
     private static ApiResponse move(
             ApiRequest call, ClusterFeed feed, RequestSubmitter submitter, QueryExecutor executor)
             throws InterruptedException {

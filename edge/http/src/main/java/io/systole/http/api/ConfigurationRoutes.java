@@ -26,6 +26,10 @@ import java.util.stream.Collectors;
 
 /// The API routes that read the present CIB as XML, and replace its configuration.
 ///
+/// A client may send back a configuration in which secrets are masked. Their values are then restored from the present CIB
+/// or from a past one.
+///
+/// @param questions runs the expensive work
 /// @param past finds a past CIB by the number of its configuration
 record ConfigurationRoutes(
         Cluster cluster,
@@ -95,6 +99,7 @@ record ConfigurationRoutes(
         return '"' + tag + '"';
     }
 
+    /// Replaces the configuration with optimistic locking: `If-Match` must be the ETag of the present configuration.
     private ApiResponse replace(ApiRequest call) {
         Element basis = cluster.document();
         String expected =
@@ -106,7 +111,7 @@ record ConfigurationRoutes(
                                         "Another change might get lost.",
                                         "Send the ETag of the configuration that was changed as If-Match."));
         if (!expected.equals(tag(basis))) throw outdated();
-        Element given = unmasked(read(call.body(), basis), basis);
+        Element given = unmasked(withConfiguration(call.body(), basis), basis);
         Element changed =
                 call.reason()
                         .map(reason -> CibValues.withOption(given, CibValues.REASON, reason))
@@ -116,6 +121,7 @@ record ConfigurationRoutes(
             RequestSubmitter.log(call, "PUT /v1/configuration");
             return new Done();
         }
+        // A concurrent change may have caused the refusal. The client can then simply try again.
         if (!tag(cluster.document()).equals(expected)) throw outdated();
         throw Refusal.of(409, "Refused", "The cluster refused it: " + reason);
     }
@@ -141,7 +147,8 @@ record ConfigurationRoutes(
                 "Read it again, and repeat the change.");
     }
 
-    private static Element read(String xml, Element basis) {
+    /// Returns `basis` with its configuration replaced by `xml`, or throws a [Refusal] if that adds an error.
+    private static Element withConfiguration(String xml, Element basis) {
         Element configuration =
                 XmlTreeReader.parse(
                                 new StringReader(xml),

@@ -17,9 +17,13 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private static final String SEPARATIONS = "/v1/separations";
     private static final String ACCEPT = "acceptOutages";
 
+    /// The request body that makes `vm` depend on the VM `on`.
+    ///
     /// @param startOnly `vm` keeps running when `on` fails or stops
     public record NewDependency(String vm, String on, boolean startOnly, boolean acceptOutages) {}
 
+    /// The request body that keeps VMs on different hosts.
+    ///
     /// @param always separates the VMs even if one of them then has no host
     public record NewSeparation(List<String> vms, boolean always, boolean acceptOutages) {}
 
@@ -51,6 +55,8 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
                         .with(ACCEPT));
     }
 
+    /// Validates the names, and creates the request.
+    ///
     /// @param status the HTTP status for an unknown name
     static Depend dependency(
             int status, Element document, String vm, String on, Depend.Variant variant) {
@@ -73,12 +79,12 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
 
     private ApiResponse add(ApiRequest call, NewDependency it) throws InterruptedException {
         var variant = it.startOnly() ? Depend.Variant.START_ONLY : Depend.Variant.FULL;
-        return make(
+        return submitRequest(
                 call, dependency(422, document(), it.vm(), it.on(), variant), it.acceptOutages());
     }
 
     private ApiResponse removeDependency(ApiRequest call) throws InterruptedException {
-        return make(
+        return submitRequest(
                 call,
                 dependency(
                         404,
@@ -91,12 +97,12 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
 
     private ApiResponse separate(ApiRequest call, NewSeparation it) throws InterruptedException {
         var variant = it.always() ? Separate.Variant.ALWAYS : Separate.Variant.IF_POSSIBLE;
-        return make(call, separation(422, document(), it.vms(), variant), it.acceptOutages());
+        return submitRequest(call, separation(422, document(), it.vms(), variant), it.acceptOutages());
     }
 
     private ApiResponse removeSeparation(ApiRequest call) throws InterruptedException {
         List<String> vms = List.of(call.pathParameter("vms").split(",", -1));
-        return make(
+        return submitRequest(
                 call, separation(404, document(), vms, Separate.Variant.NONE), call.isSet(ACCEPT));
     }
 
@@ -104,7 +110,7 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
         return feed.latest().document();
     }
 
-    private ApiResponse make(ApiRequest call, Request request, boolean acceptsOutages)
+    private ApiResponse submitRequest(ApiRequest call, Request request, boolean acceptsOutages)
             throws InterruptedException {
         changes.submit(call, request, Outages.accepted(acceptsOutages));
         return new Accepted(DEPENDENCIES);

@@ -15,6 +15,8 @@ import java.util.Optional;
 
 /// The API routes that begin a drain, report its progress and end it.
 record DrainRoutes(ClusterFeed feed, RequestSubmitter changes) {
+    /// The body of `POST /v1/drains`.
+    ///
     /// @param acceptOutages if false, a drain that would interrupt something or override a pin is refused
     /// @param partly        if false, a drain that can't empty its hosts is refused
     public record NewDrain(
@@ -63,6 +65,7 @@ record DrainRoutes(ClusterFeed feed, RequestSubmitter changes) {
         return new Event.Drain(host, status.state(), status.drain());
     }
 
+    /// Ends a drain. Unlike at its beginning, outages are accepted unless the caller passes `acceptOutages=false`.
     private ApiResponse undrain(ApiRequest call) throws InterruptedException {
         NodeName host = NameValidator.host(feed.latest().document(), call.pathParameter("host"));
         changes.submit(

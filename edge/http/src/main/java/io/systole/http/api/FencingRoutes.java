@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 record FencingRoutes(Cluster cluster, ClusterFeed feed) {
     private static final String PATH = "/v1/fencings";
 
-    /// How long to wait for a refusal. The fencing itself takes longer.
+    /// How long a request waits for the cluster to refuse a fencing. The fencing itself takes longer.
     private static final long REFUSAL_SECONDS = 2;
 
     public enum Manner {
@@ -95,6 +95,7 @@ record FencingRoutes(Cluster cluster, ClusterFeed feed) {
                 past.whyUnknown());
     }
 
+    /// Starts the fencing in the background. A prompt refusal becomes the response; a later one is announced as an event.
     private ApiResponse fence(ApiRequest call, NewFencing wanted) {
         NodeName host =
                 NameValidator.hosts(feed.latest().document(), List.of(wanted.host())).getFirst();

@@ -39,11 +39,13 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
     private static final int HIGHEST_LIMIT = 500;
 
     /// The growing periods that are searched for decisions. The history is kept for 90 days.
-    private static final List<Duration> REACHES =
+    private static final List<Duration> SEARCH_PERIODS =
             List.of(Duration.ofDays(1), Duration.ofDays(7), Duration.ofDays(90));
 
-    /// @param start where each resource ran at the beginning
-    /// @param gaps  the periods in which something happened that systoled did not record
+    /// The response of `/v1/moves`.
+    ///
+    /// @param start the host of each resource at the time `from`
+    /// @param gaps the periods in which something happened that systoled did not record
     public record Moves(
             Instant from,
             Instant until,
@@ -53,8 +55,12 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
             List<Downtime> downtimes,
             List<PastDrain> drains) {}
 
+    /// The response of `/v1/decisions`.
+    ///
     /// @param decisions the newest first
-    /// @param hosts     how hosts left and joined in the period that was searched, the oldest first
+    /// @param hosts how hosts left and joined in the period that was searched, the oldest first
+    /// @param alarms the failed monitors whose repetition succeeded
+    /// @param followedDisks the updates of VM definitions to the disk images in use, as after a snapshot
     public record Decisions(
             List<Decision> decisions,
             List<HostEvent> hosts,
@@ -65,6 +71,8 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
             List<Downtime> downtimes,
             List<PastDrain> drains) {}
 
+    /// A decision with the reasons for its moves.
+    ///
     /// @param configuration what had changed since the decision before, line by line
     public record Explained(
             String number,
@@ -126,7 +134,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
                     return new Moves(
                             from,
                             until,
-                            at(from).map(HistoryRoutes::places).orElse(Map.of()),
+                            cibAt(from).map(HistoryRoutes::places).orElse(Map.of()),
                             history.decisions().stream()
                                     .flatMap(decision -> Decision.of(decision).moves().stream())
                                     .toList(),
@@ -136,6 +144,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
                 });
     }
 
+    /// Returns the host of each running resource. Clones are left out, because they have no single host.
     private static Map<String, NodeName> places(Element document) {
         var places = new TreeMap<String, NodeName>();
         var single = CibReader.fromTree(document).resources().unclonedPrimitives();
@@ -153,10 +162,10 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
         return questions.cached(
                 feed.latest().document(),
                 "decisions %s %s".formatted(before, limit),
-                () -> latest(before.orElseGet(() -> feed.present().now()), limit));
+                () -> latestDecisions(before.orElseGet(() -> feed.present().now()), limit));
     }
 
-    private Decisions latest(Instant before, int limit) {
+    private Decisions latestDecisions(Instant before, int limit) {
         ClusterHistory history = search(before, found -> found.decisions().size() >= limit);
         return new Decisions(
                 history.decisions().reversed().stream()
@@ -203,16 +212,18 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
                 .findFirst();
     }
 
-    /// Searches longer and longer periods, until enough is found.
+    /// Searches longer and longer periods, until enough is found or the period begins before the oldest recorded CIB.
     private ClusterHistory search(Instant until, Predicate<ClusterHistory> isEnough) {
         var history = ClusterHistory.of(List.of());
-        for (Duration reach : REACHES) {
-            history = read(until.minus(reach), until);
-            if (isEnough.test(history) || at(until.minus(reach)).isEmpty()) break;
+        for (Duration period : SEARCH_PERIODS) {
+            history = read(until.minus(period), until);
+            if (isEnough.test(history) || cibAt(until.minus(period)).isEmpty()) break;
         }
         return history;
     }
 
+    /// Returns a copy of the journal. Another host's daemon always gets the secrets, because it fills its own journal with
+    /// the copy.
     private ApiResponse journal(ApiRequest call) {
         Instant until = time(call, "until").orElseGet(() -> feed.present().now());
         Instant from = time(call, "from").orElseGet(() -> until.minus(Duration.ofDays(1)));
@@ -231,7 +242,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
         }
     }
 
-    private Optional<Element> at(Instant moment) {
+    private Optional<Element> cibAt(Instant moment) {
         try {
             return past.at(moment).map(entry -> entry.update().document());
         } catch (IOException broken) {

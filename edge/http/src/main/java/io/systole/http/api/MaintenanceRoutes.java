@@ -30,14 +30,19 @@ record MaintenanceRoutes(
         ClusterFeed feed, RequestSubmitter changes, Function<User, OperatedCluster> operated) {
     private static final String PATH = "/v1/maintenance";
     private static final String ACCEPT = "acceptOutages";
+    /// The options of a run that begins or resumes here: no reboots, no work command, and no `systole` command that drives
+    /// it.
     private static final RunOptions NO_OPTIONS = new RunOptions(false, false, false);
 
-    /// @param asPlanned accepts only the interruptions of the present plan. The run pauses before any other
+    /// The body of `POST /v1/maintenance`.
+    ///
+    /// @param asPlanned accepts only the interruptions of the present plan. The run pauses before any other interruption
     public record NewRun(List<String> hosts, boolean asPlanned) {}
 
     /// The `systole` command that drives a run holds a lease, to show that it is alive.
     public record Lease(boolean held) {}
 
+    /// Whether a `systole` command holds the lease of the run.
     public record Command(RunCommandState state) {}
 
     public enum Progress {
@@ -54,6 +59,8 @@ record MaintenanceRoutes(
             List<MaintenanceRun.Remark> remarks,
             Optional<Instant> rebootBegan) {}
 
+    /// The state of the present or last maintenance run.
+    ///
     /// @param reboots     a host is done only after a new boot
     /// @param interrupted the `systole` command that drives the run has exited, although the run still needs it
     /// @param next        what to do about a run that may not continue by itself, as sentences
@@ -173,6 +180,9 @@ record MaintenanceRoutes(
         return new Accepted(PATH);
     }
 
+    /// Creates the route `POST /v1/maintenance/WORD`.
+    ///
+    /// @param request changes the run, and returns the reason if that is refused
     private Route control(
             String word, String summary, Function<MaintenanceRequests, Optional<String>> request) {
         return Route.change(
@@ -185,16 +195,17 @@ record MaintenanceRoutes(
                 });
     }
 
+    /// Changes the run or throws a [Refusal], and logs the change as the equivalent `systole maintenance` command.
     private void request(
             ApiRequest call,
-            String words,
+            String arguments,
             Function<MaintenanceRequests, Optional<String>> request) {
         var requests = new MaintenanceRequests(operated.apply(call.user()), call.reason());
         RequestSubmitter.check(request.apply(requests));
-        RequestSubmitter.log(call, "systole maintenance " + words);
+        RequestSubmitter.log(call, "systole maintenance " + arguments);
     }
 
-    /// Ends the work on the current host. The run continues when the host is back in service.
+    /// Ends the work on the current host by undraining it. The run continues when the host is back in service.
     private ApiResponse worked(ApiRequest call) throws InterruptedException {
         Optional<NodeName> host =
                 MaintenanceRun.of(feed.present().document()).entrySet().stream()

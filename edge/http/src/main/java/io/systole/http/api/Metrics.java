@@ -82,6 +82,7 @@ final class Metrics {
         text.append("systole_%s %s%n".formatted(name, value));
     }
 
+    /// Adds a gauge with one sample for each state, which counts how often the state occurs in `found`.
     private void add(String name, String help, Enum<?>[] states, List<?> found) {
         describe(name, help);
         for (Enum<?> state : states) {

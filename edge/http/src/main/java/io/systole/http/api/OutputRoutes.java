@@ -44,7 +44,8 @@ final class OutputRoutes {
                                         "Malformed request",
                                         "A parameter is wrong, or the command is not status, why or why-not.",
                                         "For example: ?command=why+web"));
-        // Names for shell completion may be slightly out of date.
+        // The output must equal what the command would compute itself, so the daemon's copy of the
+        // CIB is confirmed first. Only names for shell completion may be slightly out of date.
         boolean isCurrent =
                 request.query() instanceof Query.KnownNames || cluster.cluster().confirmState();
         if (!isCurrent || !CibValues.isAnyHostOnline(cluster.document()))

@@ -28,8 +28,8 @@ record PastConfigurationRoutes(
     private static final String XML = "application/xml";
     private static final String ACCEPT = "acceptOutages";
 
-    /// The history is kept for 90 days.
-    private static final Duration REACH = Duration.ofDays(91);
+    /// How far back configurations are searched: a little more than the 90 days for which the history is kept.
+    private static final Duration SEARCH_PERIOD = Duration.ofDays(91);
 
     /// @param configurations the oldest first
     public record Configurations(List<Change> configurations) {}
@@ -56,6 +56,8 @@ record PastConfigurationRoutes(
                         .with(ACCEPT));
     }
 
+    /// Restores a past configuration. With the ETag of its preview as `If-Match`, a client avoids undoing a later change
+    /// that it has not seen.
     private ApiResponse rollBack(ApiRequest call) throws InterruptedException {
         String number = call.pathParameter("number");
         Element present = feed.present().document();
@@ -67,11 +69,12 @@ record PastConfigurationRoutes(
         return new ApiResponse.Accepted(PATH);
     }
 
+    /// Creates the request that restores the configuration with this number.
     Request restoring(String number, Element present) {
-        return new RestoreConfiguration(number, known(number), present);
+        return new RestoreConfiguration(number, requireDocument(number), present);
     }
 
-    private Element known(String number) {
+    private Element requireDocument(String number) {
         return document(number)
                 .orElseThrow(() ->
                         Refusal.of(
@@ -92,7 +95,7 @@ record PastConfigurationRoutes(
 
     private ApiResponse configuration(ApiRequest call) throws InterruptedException {
         String number = call.pathParameter("number");
-        Element document = questions.work(() -> known(number));
+        Element document = questions.work(() -> requireDocument(number));
         return new Text(XML, xml(document, feed.present().document(), call.disclosure()), Map.of());
     }
 
@@ -121,7 +124,7 @@ record PastConfigurationRoutes(
         try {
             return ConfigurationHistory.of(
                     past,
-                    from.orElseGet(() -> now.now().minus(REACH)),
+                    from.orElseGet(() -> now.now().minus(SEARCH_PERIOD)),
                     now.now(),
                     Optional.of(now.document()),
                     disclosure);

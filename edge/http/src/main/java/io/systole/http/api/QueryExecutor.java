@@ -22,8 +22,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the expensive work of API requests, such as simulations, on a few threads, so that this work can't hold up everything
-/// else. Equal queries about the same CIB are computed once.
+/// Runs the expensive work of API requests, such as simulations, on a few threads, so that this work can't hold up
+/// everything else. Equal queries about the same CIB are computed once.
+///
+/// A *viewer* is a user who may not change the cluster. The queries of viewers are queued and cached apart from the others.
 public final class QueryExecutor implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int LONGEST_QUEUE = 64;
@@ -33,7 +35,7 @@ public final class QueryExecutor implements AutoCloseable {
             Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
 
     /// The number of cached answers.
-    private static final int KEPT = 100;
+    private static final int CACHE_SIZE = 100;
 
     /// The most queries that one viewer may have queued or running.
     private static final int VIEWERS_SHARE = LONGEST_QUEUE / 4;
@@ -46,9 +48,11 @@ public final class QueryExecutor implements AutoCloseable {
     /// Viewers have a thread of their own, so that they can't delay an operator's plan or change.
     private final ThreadPoolExecutor viewersThread = pool(1);
 
+    /// The queue slots that each viewer has left.
     private final Map<String, Semaphore> shares = new ConcurrentHashMap<>();
 
     private final SequencedMap<String, CompletableFuture<Data<?>>> answers = new LinkedHashMap<>();
+    /// The CIB to which the cached answers belong. A query about another CIB empties the cache.
     private @Nullable Element document;
 
     private static ThreadPoolExecutor pool(int size) {
@@ -61,7 +65,7 @@ public final class QueryExecutor implements AutoCloseable {
                 work -> LargeStackThread.of("question", work));
     }
 
-    /// Answers a request. Its queries count as those of this user.
+    /// Runs the handler of a request, so that its queries count as those of this user.
     public static <T> T onBehalfOf(
             Optional<User> user, ScopedValue.CallableOp<T, InterruptedException> request)
             throws InterruptedException {
@@ -71,13 +75,15 @@ public final class QueryExecutor implements AutoCloseable {
                 : ScopedValue.where(VIEWER, viewer.get().name()).call(request);
     }
 
+    /// Returns the cached answer, or computes it and waits for the result.
+    ///
     /// @param about the CIB that the query is about
     /// @param key   the cache key, which must contain all that the answer depends on
     <A extends Record> Data<A> cached(Element about, String key, Supplier<A> answer)
             throws InterruptedException {
         @SuppressWarnings("unchecked") // Each key has answers of one type.
         Data<A> data =
-                (Data<A>) await(find(about, VIEWER.isBound() + key, () -> Data.of(answer.get())));
+                (Data<A>) await(findOrSubmit(about, VIEWER.isBound() + key, () -> Data.of(answer.get())));
         return data;
     }
 
@@ -90,7 +96,7 @@ public final class QueryExecutor implements AutoCloseable {
         return threads.getQueue().size() + viewersThread.getQueue().size();
     }
 
-    private synchronized CompletableFuture<Data<?>> find(
+    private synchronized CompletableFuture<Data<?>> findOrSubmit(
             Element about, String key, Supplier<Data<?>> answer) {
         if (about != document) answers.clear();
         document = about;
@@ -98,7 +104,7 @@ public final class QueryExecutor implements AutoCloseable {
         if (known != null && !known.isCompletedExceptionally()) return known;
         var asked = submit(answer);
         answers.putLast(key, asked);
-        if (answers.size() > KEPT) answers.pollFirstEntry();
+        if (answers.size() > CACHE_SIZE) answers.pollFirstEntry();
         return asked;
     }
 
@@ -110,12 +116,12 @@ public final class QueryExecutor implements AutoCloseable {
     }
 
     private static <T> CompletableFuture<T> submit(Supplier<T> work, Executor threads) {
-        long latest = System.nanoTime() + TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         try {
             return CompletableFuture.supplyAsync(
                     () -> {
-                        // The caller has timed out.
-                        if (System.nanoTime() > latest) throw busy();
+                        // Skip work whose caller has timed out while it was queued.
+                        if (System.nanoTime() > deadline) throw busy();
                         return work.get();
                     },
                     threads);

@@ -27,7 +27,9 @@ import java.util.stream.Collectors;
 
 /// The API routes that simulate and explain: what-if plans, prechecks, host reports, `doctor`, `why` and `why-not`.
 ///
-/// @param restore creates the rollback request for the number of a past configuration
+/// @param questions runs and caches the expensive work
+/// @param restore creates the rollback request from the number of a past configuration and the present CIB
+/// @param repetitions limits how often a user who may not change the cluster has the prechecks repeated
 record QueryRoutes(
         Cluster cluster,
         ClusterFeed feed,
@@ -96,7 +98,8 @@ record QueryRoutes(
                 !whatIf.maintain().isEmpty()
                         || NameValidator.hosts(now.document(), whatIf.drain()).stream()
                                 .anyMatch(it -> !Drain.isOn(now.document(), it));
-        // Beyond the limit the plan uses the latest results, which are at most a minute old.
+        // The plan of a new drain needs fresh prechecks. Beyond a viewer's limit it uses the latest
+        // results, which are at most a minute old.
         if (isDrain && (user.mayChange() || repetitions.tryTake(user.name())))
             cluster.repeatPrechecks();
         DaemonReports reports = cluster.reports();
@@ -153,6 +156,8 @@ record QueryRoutes(
 
     private Data<WhyReport> why(String thing) throws InterruptedException {
         FeedSnapshot now = feed.latest();
+        // These domains are left by migrations. They are not in the CIB, so the cache key names
+        // them.
         var leftovers = now.status().troubles();
         for (NodeName host : now.snapshot().hosts())
             if (host.isSame(thing)) return Data.of(WhyReport.of(now.view(), host).with(leftovers));

@@ -9,15 +9,16 @@ public final class RateLimit {
     private static final long PERIOD = Duration.ofMinutes(1).toNanos();
 
     /// The maximum number of callers that are tracked. The least recent ones are dropped.
-    private static final int MOST = 10_000;
+    private static final int MAX_CALLERS = 10_000;
 
+    /// How often a caller was counted in the minute that began at `since`, a value of `System.nanoTime()`.
     private record Count(int number, long since) {}
 
-    private final int most;
+    private final int maxPerMinute;
     private final SequencedMap<String, Count> counts = new LinkedHashMap<>();
 
-    public RateLimit(int most) {
-        this.most = most;
+    public RateLimit(int maxPerMinute) {
+        this.maxPerMinute = maxPerMinute;
     }
 
     synchronized void count(String caller) {
@@ -28,12 +29,12 @@ public final class RateLimit {
                 old == null || now - old.since() > PERIOD
                         ? new Count(1, now)
                         : new Count(old.number() + 1, old.since()));
-        if (counts.size() > MOST) counts.pollFirstEntry();
+        if (counts.size() > MAX_CALLERS) counts.pollFirstEntry();
     }
 
     /// Checks the limit and counts in one step, so that parallel requests can't pass it together.
-    synchronized void take(String caller, String what) {
-        check(caller, what);
+    synchronized void take(String caller, String message) {
+        check(caller, message);
         count(caller);
     }
 
@@ -54,15 +55,15 @@ public final class RateLimit {
     private synchronized boolean isExceeded(String caller) {
         Count count = counts.get(caller);
         return count != null
-                && count.number() >= most
+                && count.number() >= maxPerMinute
                 && System.nanoTime() - count.since() <= PERIOD;
     }
 
     /// Throws a [Refusal] with status 429 if the caller has reached the limit.
     ///
-    /// @param what the message, as a sentence
-    void check(String caller, String what) {
+    /// @param message the message, as a sentence
+    void check(String caller, String message) {
         if (isExceeded(caller))
-            throw Refusal.of(429, "Too many requests", what, "Try again in a minute.");
+            throw Refusal.of(429, "Too many requests", message, "Try again in a minute.");
     }
 }

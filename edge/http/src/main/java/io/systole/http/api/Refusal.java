@@ -30,7 +30,8 @@ public final class Refusal extends RuntimeException {
         return problem;
     }
 
-    /// Returns the refusal for a caller who is not signed in: any status other than 401 and 403 becomes 401.
+    /// Returns the refusal for a caller who is not signed in: any status other than 401 and 403 becomes 401. The detail and
+    /// the remedy are kept.
     public Refusal withoutDetails() {
         boolean isDenial = problem.status() == 401 || problem.status() == 403;
         return isDenial
@@ -60,7 +61,7 @@ public final class Refusal extends RuntimeException {
         return of(400, "Malformed request", detail);
     }
 
-    /// @param outages as sentences
+    /// Returns the refusal of a request that needs consent to the outages, which are given as sentences.
     static Refusal wouldInterrupt(String outages) {
         return needsConsent("It would interrupt what runs", outages);
     }

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 final class RequestSubmitter {
     private static final System.Logger LOG = System.getLogger(RequestSubmitter.class.getName());
 
+    /// The header that limits the consent to the resources that it lists, usually the outages that a preview has shown.
     private static final String ACCEPTED_OUTAGES = "Systole-Accepted-Outages";
 
     /// Keeps a runaway script from keeping the cluster busy.
@@ -68,22 +69,24 @@ final class RequestSubmitter {
             return questions.work(planning);
         }
 
+        /// Throws a [Refusal] if the plan interrupts a resource or overrides a pin without the caller's consent. Otherwise
+        /// returns false, which means that nobody was prompted.
         @Override
-        public boolean getConsent(ChangePlan plan, List<String> all) {
+        public boolean getConsent(ChangePlan plan, List<String> toInterrupt) {
             boolean isAccepted = outages == Outages.ACCEPTED;
-            List<String> interrupted =
-                    all.stream()
+            List<String> withoutConsent =
+                    toInterrupt.stream()
                             .filter(it ->
                                     !isAccepted
                                             || limit.filter(names -> !names.contains(it))
                                                     .isPresent())
                             .toList();
-            if (isAccepted && interrupted.isEmpty()) return false;
+            if (isAccepted && withoutConsent.isEmpty()) return false;
             Stream<String> harm =
-                    interrupted.isEmpty()
+                    withoutConsent.isEmpty()
                             ? plan.overriddenPins().stream().map(ChangePlan.OverriddenPin::describe)
                             : plan.outages().stream()
-                                    .filter(it -> interrupted.contains(it.resource()))
+                                    .filter(it -> withoutConsent.contains(it.resource()))
                                     .map(RequestSubmitter::sentence);
             String sentences = harm.collect(Collectors.joining(" "));
             if (sentences.isEmpty()) return false;
@@ -120,6 +123,7 @@ final class RequestSubmitter {
         log(call, request.command());
     }
 
+    /// Decodes the resource names in the header [#ACCEPTED_OUTAGES].
     private static List<String> names(String header) {
         try {
             return List.of(URLDecoder.decode(header, StandardCharsets.UTF_8).split(", *"));
@@ -135,7 +139,7 @@ final class RequestSubmitter {
         };
     }
 
-    /// Refuses to abort the transition while that would break a migration.
+    /// Throws a [Refusal] if a change, which aborts the running transition, would now break a migration.
     void checkMigrations(ApiRequest call) {
         OperatedCluster cluster = operated.apply(call.user());
         check(cluster.danger(cluster.document()).map(it -> it.refusal() + "."));
@@ -145,7 +149,7 @@ final class RequestSubmitter {
         check(operated.apply(call.user()).dismissFailedChecks(resource));
     }
 
-    /// Refuses a maintenance run that would get stuck at one of its hosts.
+    /// Plans a maintenance run with fresh prechecks, and throws a [Refusal] if it would get stuck at one of its hosts.
     RunPlan checkRun(ApiRequest call, List<NodeName> hosts) throws InterruptedException {
         Cluster cluster = operated.apply(call.user()).cluster();
         cluster.repeatPrechecks();
@@ -155,6 +159,7 @@ final class RequestSubmitter {
         return plan;
     }
 
+    /// Plans the remaining hosts of the present maintenance run.
     RunPlan planRest(Snapshot now) throws InterruptedException {
         return executor.work(() -> RunPlan.ofRest(now));
     }
@@ -164,13 +169,14 @@ final class RequestSubmitter {
     private boolean isAlreadyApplied(Request request, Snapshot now, boolean isForced) {
         if (request.ready(feed.latest().view()) instanceof Progress.UnderWay(var obstacle))
             throw refusal(obstacle);
+        // A request has an objection if there is nothing to change, as for a drained host.
         Optional<String> objection = request.objection(now.document(), isForced);
-        boolean isHopeless = request.progress(feed.latest().view()) instanceof Progress.Blocked;
-        if (isHopeless) check(objection);
+        boolean isBlocked = request.progress(feed.latest().view()) instanceof Progress.Blocked;
+        if (isBlocked) check(objection);
         return objection.isPresent();
     }
 
-    /// @param reason as a sentence
+    /// Returns a refusal with status 409. The reason is a sentence.
     static Refusal refusal(String reason) {
         return Refusal.of(409, "Not possible", reason);
     }
@@ -179,7 +185,7 @@ final class RequestSubmitter {
         check(reply.refusal());
     }
 
-    /// @param refusal the reason as a sentence, if there is one
+    /// Throws a [Refusal] with status 409 if there is a reason to refuse, given as a sentence.
     static void check(Optional<String> refusal) {
         if (refusal.isPresent()) throw refusal(refusal.get());
     }

@@ -89,7 +89,7 @@ record ResourceRoutes(
                         .with(ACCEPT));
     }
 
-    private static String movable(int status, Element document, String name) {
+    private static String validatedVm(int status, Element document, String name) {
         return NameValidator.name(status, "VM", name, NameLookup.movable(document));
     }
 
@@ -97,7 +97,7 @@ record ResourceRoutes(
 
     private ApiResponse move(ApiRequest call, NewMove wanted) throws InterruptedException {
         FeedSnapshot now = feed.latest();
-        String vm = movable(422, now.document(), wanted.vm());
+        String vm = validatedVm(422, now.document(), wanted.vm());
         Function<NodeName, Request> move =
                 host ->
                         switch (wanted.how()) {
@@ -110,6 +110,7 @@ record ResourceRoutes(
                                 NameValidator.hosts(now.document(), wanted.to().stream().toList())
                                         .getFirst())
                         : questions.work(() -> toBestHost(now, vm, move));
+        // A relocation stops the VM, so asking for one implies consent to an outage.
         boolean isAccepted = wanted.acceptOutages() || wanted.how() == Manner.RELOCATE;
         changes.submit(call, request, Outages.accepted(isAccepted));
         return new Accepted(RESOURCE + vm);
@@ -124,14 +125,15 @@ record ResourceRoutes(
 
     // ---- Start, stop and so on.
 
-    /// Outages are accepted unless `acceptOutages=false`: the caller of such an action knows that it interrupts something.
+    /// Creates the route `POST /v1/resources/{id}/WORD`. Outages are accepted unless `acceptOutages=false`, because the
+    /// caller of such an action knows that it interrupts something.
     private Route action(String word, String summary, Function<String, Request> request) {
         return Route.change(
                         Verb.POST,
                         RESOURCE + "{id}/" + word,
                         summary,
                         call -> {
-                            String id = startable(call);
+                            String id = validatedResource(call);
                             changes.submit(call, request.apply(id), unlessRefused(call));
                             return new Accepted(RESOURCE + id);
                         })
@@ -142,15 +144,16 @@ record ResourceRoutes(
         return Outages.accepted(call.query(ACCEPT).filter("false"::equals).isEmpty());
     }
 
-    private String startable(ApiRequest call) {
+    private String validatedResource(ApiRequest call) {
         List<String> known = NameLookup.startable(feed.latest().document());
         return NameValidator.name(404, "resource", call.pathParameter("id"), known);
     }
 
     private ApiResponse cleanUp(ApiRequest call) {
-        boolean isReleased =
+        // A resource that is being removed has left the configuration, but still has histories.
+        boolean isBeingRemoved =
                 ResourceRelease.resources(cluster.document()).contains(call.pathParameter("id"));
-        String id = isReleased ? call.pathParameter("id") : startable(call);
+        String id = isBeingRemoved ? call.pathParameter("id") : validatedResource(call);
         Optional<NodeName> host =
                 call.query("host").map(it -> NameValidator.host(cluster.document(), it));
         if (call.query(ACCEPT).filter("true"::equals).isEmpty())
@@ -170,7 +173,7 @@ record ResourceRoutes(
 
     private ApiResponse pin(ApiRequest call, NewPin wanted) throws InterruptedException {
         Element document = feed.latest().document();
-        String vm = movable(404, document, call.pathParameter("vm"));
+        String vm = validatedVm(404, document, call.pathParameter("vm"));
         NodeName host = NameValidator.hosts(document, List.of(wanted.host())).getFirst();
         changes.submit(
                 call,
@@ -183,7 +186,7 @@ record ResourceRoutes(
     }
 
     private ApiResponse unpin(ApiRequest call) throws InterruptedException {
-        String vm = movable(404, feed.latest().document(), call.pathParameter("vm"));
+        String vm = validatedVm(404, feed.latest().document(), call.pathParameter("vm"));
         changes.submit(call, new UnpinResource(vm), unlessRefused(call));
         return new Accepted(RESOURCE + vm);
     }

@@ -143,11 +143,13 @@ public record Route(
                 verb, path, Access.OPERATORS, summary, List.of(REASON), NOTHING, NOTHING, handler);
     }
 
+    /// Returns this route with further query parameters.
     Route with(String... more) {
         var all = Stream.concat(Stream.of(more), queries.stream()).toList();
         return new Route(verb, path, access, summary, all, takes, gives, handler);
     }
 
+    /// Parses the request's JSON body, or throws a [Refusal] with status 400.
     static <B extends Record> B read(ApiRequest call, Class<B> type) {
         try {
             return RecordReader.read(call.body(), type);

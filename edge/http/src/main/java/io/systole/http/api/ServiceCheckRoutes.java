@@ -17,6 +17,9 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private static final String PATH = "/v1/service-checks/{vm}";
     private static final String ACCEPT = "acceptOutages";
 
+    /// The request body that sets a service check.
+    ///
+    /// @param spec what to test, as `systole check` takes it
     /// @param timeout seconds for which dependants wait for the service
     public record NewCheck(String spec, Optional<Long> timeout) {}
 
@@ -27,24 +30,28 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
                                 PATH,
                                 NewCheck.class,
                                 "Say when the service in a VM is up",
-                                (call, it) -> make(call, Optional.of(it.spec()), it.timeout()))
+                                (call, it) -> submitCheck(call, Optional.of(it.spec()), it.timeout()))
                         .with(ACCEPT),
                 Route.change(
                                 Verb.DELETE,
                                 PATH,
                                 "Remove that check",
-                                call -> make(call, Optional.empty(), Optional.empty()))
+                                call -> submitCheck(call, Optional.empty(), Optional.empty()))
                         .with(ACCEPT));
     }
 
-    private ApiResponse make(ApiRequest call, Optional<String> spec, Optional<Long> timeout)
+    private ApiResponse submitCheck(ApiRequest call, Optional<String> spec, Optional<Long> timeout)
             throws InterruptedException {
         CheckService request = request(404, feed.latest(), call.pathParameter("vm"), spec, timeout);
         changes.submit(call, request, Outages.accepted(call.isSet(ACCEPT)));
         return new Accepted("/v1/resources/" + request.resource());
     }
 
+    /// Validates the arguments, and creates the request.
+    ///
     /// @param status the HTTP status for an unknown VM
+    /// @param spec the check, or empty to remove it
+    /// @param seconds the timeout; if empty, an existing check keeps its timeout
     static CheckService request(
             int status,
             FeedSnapshot now,

@@ -9,15 +9,16 @@ import java.util.SequencedMap;
 
 /// Maps session tokens to signed-in users. It keeps them in memory, so a restart ends all sessions.
 final class Sessions {
-    private static final Duration LONGEST_SILENCE = Duration.ofHours(2);
+    private static final Duration IDLE_TIMEOUT = Duration.ofHours(2);
 
-    private static final int MOST = 1000;
+    /// Beyond this number, the session that was used least recently ends.
+    private static final int MAX_SESSIONS = 1000;
     private static final int TOKEN_BYTES = 32;
 
     private record Session(User user, long end, long lastUsed) {
         boolean isOver() {
             long now = System.nanoTime();
-            return now - lastUsed > LONGEST_SILENCE.toNanos() || now - end > 0;
+            return now - lastUsed > IDLE_TIMEOUT.toNanos() || now - end > 0;
         }
 
         Session usedNow() {
@@ -30,6 +31,8 @@ final class Sessions {
     /// Ordered by last use, the most recent at the end.
     private final SequencedMap<String, Session> sessions = new LinkedHashMap<>();
 
+    /// Opens a session with a random token.
+    ///
     /// @param longest the session's maximum lifetime, after which the password must be checked again
     /// @return a new token
     String open(User user, Duration longest) {
@@ -43,9 +46,10 @@ final class Sessions {
     synchronized void open(String token, User user, Duration longest) {
         long now = System.nanoTime();
         sessions.putLast(token, new Session(user, now + longest.toNanos(), now));
-        if (sessions.size() > MOST) sessions.pollFirstEntry();
+        if (sessions.size() > MAX_SESSIONS) sessions.pollFirstEntry();
     }
 
+    /// Returns the user of a session that has not expired, and restarts its idle timeout.
     synchronized Optional<User> find(String token) {
         Session session = sessions.remove(token);
         if (session == null || session.isOver()) return Optional.empty();

@@ -14,12 +14,14 @@ import java.util.concurrent.Semaphore;
 public final class Users {
     private static final int FAILURES_A_MINUTE = 10;
 
-    /// Passwords are checked one at a time. One address can fill only half of this queue.
+    /// The most passwords that may wait for their check, which is done one at a time. An address can fill only half of this
+    /// queue, because a waiting password counts against its limit of failures.
     private static final int MOST_WAITING = 2 * FAILURES_A_MINUTE;
 
-    /// A working day.
+    /// How long a session cookie is valid: a working day.
     private static final Duration LONGEST_COOKIE = Duration.ofHours(12);
 
+    /// How long an `Authorization` header is accepted before its password is checked again.
     private static final Duration LONGEST_HEADER = Duration.ofMinutes(10);
     private static final String BASIC = "Basic ";
 
@@ -60,7 +62,8 @@ public final class Users {
         if (known.isPresent()) return known;
         var own = new CompletableFuture<Optional<User>>();
         var running = checks.putIfAbsent(header, own);
-        // If that check fails, this request gets its own answer.
+        // Wait for the parallel check of the same header. If it finds no user, check again, so that
+        // this request gets its own refusal.
         if (running != null) return running.join().or(() -> checkHeader(header, address));
         Optional<User> user = Optional.empty();
         try {
@@ -89,7 +92,8 @@ public final class Users {
     }
 
     Optional<User> check(String name, String password, String address) {
-        // A password counts as wrong until it is checked.
+        // A password counts as wrong until it is checked, so that parallel attempts can't exceed
+        // the limit.
         failures.take(address, "Too many wrong passwords came from " + address + ".");
         boolean isWrong = false;
         try {

@@ -71,6 +71,8 @@ public record WhatIfRequest(
     /// @param spec none to remove the check
     public record CheckChange(String vm, Optional<String> spec) {}
 
+    /// Simulates the changes and failures on `cluster`. Names are validated, and best hosts chosen, by the state `now`.
+    ///
     /// @param restore creates the rollback request for the number of a past configuration
     PlanReport answer(FeedSnapshot now, Snapshot cluster, Function<String, Request> restore) {
         if (resume) return RunPlan.ofRest(cluster).report(cluster);
@@ -123,6 +125,7 @@ public record WhatIfRequest(
                 failMigrations.stream().map(resource -> movable(document, resource)).toList());
     }
 
+    /// Creates a request for each pair of a VM and a host. An empty host name stands for the best host.
     private static List<Request> moves(
             FeedSnapshot now,
             Map<String, String> moves,

@@ -56,7 +56,9 @@ public record LocalServer(Path socket) {
                 TIMEOUT_SECONDS);
     }
 
+    /// Returns the body of a successful response.
     private byte[] get(String path, long seconds) throws IOException {
+        // ISO 8859-1 maps each byte to one character, so a binary body survives the conversion.
         String answer = new String(exchange(path, seconds), StandardCharsets.ISO_8859_1);
         int end = answer.indexOf("\r\n\r\n");
         if (end < 0) throw new IOException("systoled gave no answer");

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 public record OutputRequest(Query query, boolean isJson, Display display, AnsiColors colors) {
     public static final String PATH = "/v1/output";
 
+    /// The names of the query parameters, in the order in which [#path] lists their values.
     public static final List<String> PARAMETERS =
             List.of(
                     "command",

@@ -48,8 +48,8 @@ import java.util.function.Consumer;
 ///
 /// It reads CIBs with their secrets, as a program on a host does. The secrets are masked where they are shown.
 public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable {
-    private static final Duration MOMENT = Duration.ofMillis(200);
-    private static final Duration BEFORE_ANOTHER_TRY = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
 
     /// @param time  the cluster's time when the CIB was read
     /// @param taken `System.nanoTime()` when the CIB was read
@@ -60,6 +60,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
     private final Thread listening = Thread.ofVirtual().unstarted(this::listen);
     private final DaemonReportsCache reports = new DaemonReportsCache();
+    /// Why the last request to repeat the prechecks failed, if it did. [#prechecks] reports it with the older results.
     private volatile Optional<String> repetitionError = Optional.empty();
     private volatile Reading latest;
 
@@ -91,7 +92,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     @Override
     public void pause() throws InterruptedException {
-        Thread.sleep(MOMENT);
+        Thread.sleep(POLL_INTERVAL);
     }
 
     // ---- The CIB.
@@ -125,7 +126,8 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         listeners.forEach(listener -> listener.accept(next.document()));
     }
 
-    /// Reads the CIB again whenever an event reports a later version.
+    /// Follows the event stream, and reads the CIB again whenever an event's id, which is a CIB version, differs from the
+    /// known version. Reconnects when the stream ends.
     private void listen() {
         while (!Thread.currentThread().isInterrupted()) {
             try (var in =
@@ -133,26 +135,27 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
                             new InputStreamReader(
                                     server.stream("/v1/events"), StandardCharsets.UTF_8))) {
                 for (String line = in.readLine(); line != null; line = in.readLine())
-                    if (line.startsWith("id: ") && !line.substring(4).equals(index())) refresh();
-                Thread.sleep(BEFORE_ANOTHER_TRY);
+                    if (line.startsWith("id: ") && !line.substring(4).equals(cibVersion())) refresh();
+                Thread.sleep(RECONNECT_DELAY);
             } catch (IOException | RemoteException e) {
-                if (!waitsForAnotherTry()) return;
+                if (!sleepBeforeReconnect()) return;
             } catch (InterruptedException closed) {
                 return;
             }
         }
     }
 
-    private static boolean waitsForAnotherTry() {
+    /// Returns false if the thread was interrupted, which means that this cluster was closed.
+    private static boolean sleepBeforeReconnect() {
         try {
-            Thread.sleep(BEFORE_ANOTHER_TRY);
+            Thread.sleep(RECONNECT_DELAY);
             return true;
         } catch (InterruptedException closed) {
             return false;
         }
     }
 
-    private String index() {
+    private String cibVersion() {
         return CibVersion.of(document()).toString();
     }
 
@@ -181,6 +184,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
                 all.configurations().stream().map(Listed::change).toList(), this::configuration);
     }
 
+    /// Returns the present CIB with the past configuration that this change has led to.
     private Element configuration(Change after) {
         var response =
                 server.get(
@@ -299,6 +303,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         }
     }
 
+    /// Reads the load reports from `/v1/checks`, for a server that is too old to have `/v1/reports`.
     private ReportAttributes loadsOfOlderServer() {
         record Checks(List<LoadReport> loads) {}
         try {
@@ -327,6 +332,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         }
     }
 
+    /// Returns the message without its full stop, for use as part of a sentence.
     private static String error(RemoteException failure) {
         return String.valueOf(failure.getMessage()).replaceFirst("\\.$", "");
     }

@@ -33,6 +33,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Reads the past decisions of a remote cluster from its API, page by page.
+///
+/// A page lists decisions without their reasons, so each decision of interest is then fetched by its number. A [Movement]
+/// is what a decision did to one resource, such as a migration or a restart.
 record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disclosure)
         implements PastDecisions {
     /// The most decisions that the API returns at once.
@@ -54,8 +57,9 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
     }
 
     @Override
-    public ExplainedHistory since(Instant from, Predicate<Movement> isMeant) {
+    public ExplainedHistory since(Instant from, Predicate<Movement> isWanted) {
         var numbers = new ArrayList<String>();
+        // These are sets, because the periods that the server searches for the pages overlap.
         Set<HostEvent> hosts = new LinkedHashSet<>();
         Set<FalseAlarm> alarms = new LinkedHashSet<>();
         Set<FailedCheck> checks = new LinkedHashSet<>();
@@ -74,7 +78,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
             for (Listed decision : page.decisions()) {
                 before = decision.at();
                 if (before.isBefore(from)) break;
-                if (decision.moves().stream().map(Move::movement).anyMatch(isMeant))
+                if (decision.moves().stream().map(Move::movement).anyMatch(isWanted))
                     numbers.add(decision.number());
             }
             if (page.decisions().size() < PAGE || before.isBefore(from)) break;
@@ -83,7 +87,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
                 numbers.reversed().stream()
                         .distinct()
                         .flatMap(number -> find(number).stream())
-                        .map(decision -> only(isMeant, decision))
+                        .map(decision -> withWantedMovements(isWanted, decision))
                         .toList();
         return new ExplainedHistory(
                 explained,
@@ -106,12 +110,12 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
                 gaps.stream().filter(gap -> gap.until().isAfter(from)).toList());
     }
 
-    private static ExplainedDecision only(Predicate<Movement> isMeant, ExplainedDecision decision) {
+    private static ExplainedDecision withWantedMovements(Predicate<Movement> isWanted, ExplainedDecision decision) {
         return new ExplainedDecision(
                 decision.number(),
                 decision.at(),
                 decision.policy(),
-                decision.movements().stream().filter(it -> isMeant.test(it.movement())).toList(),
+                decision.movements().stream().filter(it -> isWanted.test(it.movement())).toList(),
                 decision.configuration());
     }
 

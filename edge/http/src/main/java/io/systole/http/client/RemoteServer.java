@@ -21,9 +21,9 @@ import javax.net.ssl.SSLException;
 
 /// The HTTP client of [RemoteCluster]: it sends requests to the API of one host, with the user's credentials.
 public final class RemoteServer implements AutoCloseable {
-    private static final Duration CONNECTING = Duration.ofSeconds(10);
-    private static final Duration LONGEST = Duration.ofMinutes(1);
-    private static final int FAILURE = 400;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(1);
+    private static final int FIRST_ERROR_STATUS = 400;
 
     private final URI url;
     private final Optional<String> authorization;
@@ -44,7 +44,7 @@ public final class RemoteServer implements AutoCloseable {
         this.authorization = credentials.map(Credentials::header);
         this.client =
                 HttpClient.newBuilder()
-                        .connectTimeout(CONNECTING)
+                        .connectTimeout(CONNECT_TIMEOUT)
                         .sslContext(ServerTrust.context(isKnown))
                         .build();
     }
@@ -56,7 +56,7 @@ public final class RemoteServer implements AutoCloseable {
     }
 
     HttpResponse<String> get(String path) {
-        return checked(send(request(path).timeout(LONGEST)));
+        return checked(send(request(path).timeout(REQUEST_TIMEOUT)));
     }
 
     <R extends Record> R get(String path, Class<R> type) {
@@ -79,7 +79,7 @@ public final class RemoteServer implements AutoCloseable {
         var response =
                 send(
                         request(path)
-                                .timeout(LONGEST)
+                                .timeout(REQUEST_TIMEOUT)
                                 .header("Content-Type", "application/json")
                                 .POST(BodyPublishers.ofString(json)));
         return reply(response);
@@ -89,7 +89,7 @@ public final class RemoteServer implements AutoCloseable {
         var response =
                 send(
                         request(path)
-                                .timeout(LONGEST)
+                                .timeout(REQUEST_TIMEOUT)
                                 .header("Content-Type", "application/xml")
                                 .header("If-Match", tag)
                                 .PUT(BodyPublishers.ofString(xml)));
@@ -129,8 +129,9 @@ public final class RemoteServer implements AutoCloseable {
         return response;
     }
 
+    /// Converts a response to a reply. Missing rights are thrown as a [RemoteException] instead.
     private ClusterReply reply(HttpResponse<String> response) {
-        if (response.statusCode() < FAILURE) return ClusterReply.accepted();
+        if (response.statusCode() < FIRST_ERROR_STATUS) return ClusterReply.accepted();
         record Problem(String detail, Optional<String> remedy) {}
         var problem = parsed(response.body(), Problem.class);
         String reason = problem.detail() + problem.remedy().map(it -> " " + it).orElse("");

@@ -32,10 +32,10 @@ public final class ClusterFeed implements AutoCloseable {
 
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /// When the scheduler's recheck time has passed, the view is recomputed, but only once the view is this old.
-    private static final Duration LONGEST_VIEW = Duration.ofSeconds(10);
+    /// The minimum age of a view before it is computed again merely because the scheduler's recheck time has passed.
+    private static final Duration MIN_RECHECK_AGE = Duration.ofSeconds(10);
 
-    private static final Duration LONGEST_REST = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
     private static final TaskFailure OUT_OF_DATE =
             new TaskFailure(
@@ -51,16 +51,16 @@ public final class ClusterFeed implements AutoCloseable {
     private final PendingCibs pendingCibs = new PendingCibs();
     private final EventLog events;
     private final DecisionWatch decisions;
-    private final ClusterEventFinder messages;
+    private final ClusterEventFinder eventFinder;
     private Reported<List<PastFencing>> fencings;
     private Reported<List<LeftoverDomain>> leftovers = new Reported.Known<>(List.of());
     private final Thread thread;
     private volatile FeedSnapshot latest;
 
     /// The newest CIB. It is newer than `latest` if computing the state from this CIB has failed.
-    private Element newest;
+    private Element newestCib;
 
-    private volatile Duration worked = Duration.ZERO;
+    private volatile Duration updateTime = Duration.ZERO;
 
     private ClusterFeed(
             Cluster cluster,
@@ -73,9 +73,9 @@ public final class ClusterFeed implements AutoCloseable {
         this.policy = policy;
         cluster.watch(document -> pendingCibs.add(document, time.instant()));
         latest = LargeStackThread.call(() -> computeSnapshot(cluster.document()));
-        newest = latest.document();
+        newestCib = latest.document();
         events = new EventLog(latest.index());
-        messages = new ClusterEventFinder(latest.document(), time.instant());
+        eventFinder = new ClusterEventFinder(latest.document(), time.instant());
         decisions = new DecisionWatch(new Arrival(latest.document(), latest.status().at()));
         fencings = cluster.fencings();
         thread = LargeStackThread.of("feed", this::run);
@@ -126,7 +126,7 @@ public final class ClusterFeed implements AutoCloseable {
 
     /// Returns how long it took to compute the latest state.
     public double seconds() {
-        return worked.toMillis() / 1000.0;
+        return updateTime.toMillis() / 1000.0;
     }
 
     @Override
@@ -144,8 +144,8 @@ public final class ClusterFeed implements AutoCloseable {
                 if (arrivals.isEmpty() && !isOutdated(latest.view()) && !haveLeftoversChanged())
                     publishProgress();
                 else {
-                    worked = update(arrivals);
-                    rest(worked);
+                    updateTime = update(arrivals);
+                    pauseAfter(updateTime);
                 }
             }
         } catch (InterruptedException closed) {
@@ -162,22 +162,23 @@ public final class ClusterFeed implements AutoCloseable {
         if (!view.snapshot().reports().equals(cluster.reports())) return true;
         Instant now = time.instant();
         return view.outdated().filter(now::isAfter).isPresent()
-                && now.isAfter(view.now().plus(LONGEST_VIEW));
+                && now.isAfter(view.now().plus(MIN_RECHECK_AGE));
     }
 
     /// Pauses after an update, to leave at least half of a processor to others if the scheduler is slow.
-    private static void rest(Duration worked) throws InterruptedException {
-        Thread.sleep(worked.compareTo(LONGEST_REST) < 0 ? worked : LONGEST_REST);
+    private static void pauseAfter(Duration updateTime) throws InterruptedException {
+        Thread.sleep(updateTime.compareTo(MAX_PAUSE) < 0 ? updateTime : MAX_PAUSE);
     }
 
-    /// @return how long it took
+    /// Computes and publishes the new state, and returns how long that took. If it fails, the last state is marked as out
+    /// of date.
     private Duration update(List<Arrival> arrivals) {
         long began = System.nanoTime();
         FeedSnapshot before = latest;
         try {
             publish(before, arrivals);
         } catch (RuntimeException | StackOverflowError failure) {
-            // The next CIB may be computable again.
+            // Report the failure once, and keep running: the next CIB may be computable again.
             if (!latest.status().failures().contains(OUT_OF_DATE)) {
                 LOG.log(Level.ERROR, "The state of the cluster can't be computed", failure);
                 ClusterStatus old = latest.status().with(OUT_OF_DATE);
@@ -191,12 +192,12 @@ public final class ClusterFeed implements AutoCloseable {
     }
 
     private void publish(FeedSnapshot before, List<Arrival> arrivals) {
-        if (!arrivals.isEmpty()) newest = arrivals.getLast().document();
-        Element document = newest;
+        if (!arrivals.isEmpty()) newestCib = arrivals.getLast().document();
+        Element document = newestCib;
         FeedSnapshot now = computeSnapshot(document);
         var changes = StatusChanges.between(before.status(), now.status());
         changes.addAll(decisions.after(arrivals, now.view().isSettled()));
-        if (isAnyLost(before) || isAnyLost(now)) changes.addAll(newFencings());
+        if (isAnyLost(before) || isAnyLost(now)) changes.addAll(pollFencings());
         changes.addAll(news(arrivals));
         List<String> configuration = ConfigurationDifference.between(before.document(), document);
         if (!configuration.isEmpty())
@@ -207,13 +208,14 @@ public final class ClusterFeed implements AutoCloseable {
         events.add(now.index(), changes);
     }
 
-    /// Fencings are queried only while a host is lost, because the query is slow.
+    /// Returns whether a host is lost. Fencings are queried only then, because the query is slow.
     private static boolean isAnyLost(FeedSnapshot snapshot) {
         return snapshot.status().hosts().stream()
                 .anyMatch(host -> host.state() == HostStatus.State.LOST);
     }
 
-    private List<Event> newFencings() {
+    /// Queries the fence history, remembers it, and returns an event for each entry that is new, the oldest first.
+    private List<Event> pollFencings() {
         if (!(cluster.fencings() instanceof Reported.Known<List<PastFencing>> now))
             return List.of();
         // If no earlier query has succeeded, no fencing counts as new.
@@ -225,6 +227,7 @@ public final class ClusterFeed implements AutoCloseable {
                 .toList();
     }
 
+    /// Runs the scheduler on the CIB, and remembers the leftover domains for [#haveLeftoversChanged].
     private FeedSnapshot computeSnapshot(Element document) {
         var snapshot = new Snapshot(document, time.instant(), policy, cluster.reports());
         var view = ClusterView.of(snapshot);
@@ -242,7 +245,7 @@ public final class ClusterFeed implements AutoCloseable {
         var news = new ArrayList<Event>();
 
         for (Arrival arrival : arrivals) {
-            for (var event : messages.after(arrival.document(), arrival.at()))
+            for (var event : eventFinder.after(arrival.document(), arrival.at()))
                 news.add(new Event.News(arrival.at(), event.message()));
         }
         return news;

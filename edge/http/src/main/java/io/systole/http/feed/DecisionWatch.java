@@ -13,11 +13,12 @@ import java.util.Optional;
 /// Derives from the incoming CIBs which decisions are being carried out, for the events of a [ClusterFeed].
 final class DecisionWatch {
     /// The maximum number of CIBs that are kept while the cluster stays busy.
-    private static final int MOST = 2000;
+    private static final int MAX_CIBS = 2000;
 
-    /// The CIBs since the cluster was last settled.
+    /// The CIBs since the cluster last had nothing to do.
     private final List<JournalEntry> entries = new ArrayList<>();
 
+    /// The last reported form of each decision, by its number.
     private final Map<String, Decision> reported = new HashMap<>();
 
     DecisionWatch(Arrival first) {
@@ -30,7 +31,10 @@ final class DecisionWatch {
                         arrival.at(), new CibUpdate(arrival.document(), Optional.empty())));
     }
 
-    /// Returns an event for each decision that is new, or whose details have changed.
+    /// Records the new CIBs, and returns an event for each decision that is new, or whose details have changed.
+    ///
+    /// @param isAtRest whether the cluster has nothing left to do. All decisions are then complete, so only the last CIB is
+    ///     kept
     List<Event> after(List<Arrival> arrivals, boolean isAtRest) {
         arrivals.forEach(this::add);
         var news = new ArrayList<Event>();
@@ -38,7 +42,7 @@ final class DecisionWatch {
                 .map(Decision::of)
                 .filter(decision -> !decision.equals(reported.put(decision.number(), decision)))
                 .forEach(decision -> news.add(new Event.Decided(decision)));
-        if (isAtRest || entries.size() > MOST) {
+        if (isAtRest || entries.size() > MAX_CIBS) {
             entries.subList(0, entries.size() - 1).clear();
             reported.clear();
         }

@@ -24,7 +24,8 @@ public sealed interface Event {
         return this;
     }
 
-    /// Returns the type of [#data] for a class of events.
+    /// Returns the type of [#data] for a class of events. An event with a component named `data` overrides that method by
+    /// its accessor, so the component is written without a wrapper.
     static Class<?> dataType(Class<?> event) {
         RecordComponent first = event.getRecordComponents()[0];
         return first.getName().equals("data") ? first.getType() : event;
@@ -81,6 +82,7 @@ public sealed interface Event {
 
     record Fencing(PastFencing data) implements Event {}
 
+    /// A message for operators, as a sentence.
     record News(Instant at, String sentence) implements Event {}
 
     /// The progress of a live migration. This event is soon outdated, so it has no id from which a client could resume.

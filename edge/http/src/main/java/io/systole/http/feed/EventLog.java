@@ -15,11 +15,13 @@ import java.util.concurrent.TimeUnit;
 /// version. A reader whose connection breaks within a batch therefore gets the whole batch again.
 final class EventLog {
     /// How much is kept for readers that are slow or were away, in characters.
-    private static final long KEPT = 1_000_000;
+    private static final long MAX_CHARACTERS = 1_000_000;
 
-    /// @param number counts the batches
-    /// @param index  the version of the CIB
-    /// @param text   as it is sent
+    /// The events that were added together.
+    ///
+    /// @param number the batch's sequence number
+    /// @param index the version of the CIB
+    /// @param text the events, as they are sent
     record Batch(long number, String index, String text) {}
 
     private final Deque<Batch> batches = new ArrayDeque<>();
@@ -33,6 +35,8 @@ final class EventLog {
         last = new Batch(0, index, "");
     }
 
+    /// Adds a batch of at least one event, and wakes the readers.
+    ///
     /// @param index the version of the CIB that leads to these events
     synchronized void add(String index, List<Event> events) {
         var text = new StringBuilder();
@@ -42,7 +46,7 @@ final class EventLog {
         last = new Batch(last.number() + 1, index, text.toString());
         batches.add(last);
         size += last.text().length();
-        while (size > KEPT && batches.size() > 1) size -= batches.remove().text().length();
+        while (size > MAX_CHARACTERS && batches.size() > 1) size -= batches.remove().text().length();
         notifyAll();
     }
 
@@ -53,12 +57,13 @@ final class EventLog {
                 Json.line(event.data()));
     }
 
-    /// @param id empty for an event that nobody needs later
+    /// Formats one server-sent event. The id is empty for an event from which no client can resume.
     static String text(String name, String id, String data) {
         return "event: %s\n%sdata: %s\n\n"
                 .formatted(name, id.isEmpty() ? "" : "id: " + id + "\n", data);
     }
 
+    /// Counts a new reader, until [#left] is called.
     synchronized void opened() {
         readers++;
     }
@@ -71,6 +76,7 @@ final class EventLog {
         return readers;
     }
 
+    /// Returns the number of the newest batch.
     synchronized long latest() {
         return last.number();
     }

@@ -10,20 +10,21 @@ public final class EventReader implements AutoCloseable {
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
     private final EventLog events;
-    private String beginning = "";
-    private long known;
+    /// The whole state as an event, if it has yet to be sent.
+    private String initialState = "";
+    private long lastBatch;
 
     EventReader(ClusterFeed feed, EventLog events, Optional<String> lastId) {
         this.events = events;
         events.opened();
         Optional<Long> place = lastId.flatMap(events::find);
         if (place.isPresent()) {
-            known = place.get();
+            lastBatch = place.get();
             return;
         }
         FeedSnapshot snapshot = feed.latest();
-        known = snapshot.batch();
-        beginning = EventLog.text("state", snapshot.index(), feed.json());
+        lastBatch = snapshot.batch();
+        initialState = EventLog.text("state", snapshot.index(), feed.json());
     }
 
     /// Waits for the next text to send. The first text is the whole state, unless the events since the client's last connection
@@ -31,16 +32,17 @@ public final class EventReader implements AutoCloseable {
     ///
     /// @return empty if there will be nothing more
     public Optional<String> next() throws InterruptedException {
-        if (!beginning.isEmpty()) {
-            String first = beginning;
-            beginning = "";
+        if (!initialState.isEmpty()) {
+            String first = initialState;
+            initialState = "";
             return Optional.of(first);
         }
-        return switch (events.after(known, HEARTBEAT)) {
+        return switch (events.after(lastBatch, HEARTBEAT)) {
             case Next.Events(long number, String text) -> {
-                known = number;
+                lastBatch = number;
                 yield Optional.of(text);
             }
+            // A line that begins with a colon is a comment, which clients ignore.
             case Next.Silence() -> Optional.of(": still here\n\n");
             case Next.End() -> Optional.empty();
         };

@@ -38,6 +38,7 @@ public record Move(
                 movement.from(),
                 movement.to(),
                 movement.began(),
+                // Adding half a second rounds to the nearest second.
                 took(movement.result()).map(took -> took.plusMillis(500).toSeconds()),
                 movement.result() instanceof Result.Failed(var reason, _)
                         ? Optional.of(reason)

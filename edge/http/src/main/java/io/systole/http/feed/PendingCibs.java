@@ -14,7 +14,7 @@ final class PendingCibs {
     /// The capacity, reached only while the scheduler is very slow. Then the oldest are dropped.
     private static final int MOST = 2000;
 
-    /// @param at when it came, by the cluster's clock
+    /// A CIB with the time of its arrival, by the cluster's clock.
     record Arrival(Element document, Instant at) {}
 
     private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();

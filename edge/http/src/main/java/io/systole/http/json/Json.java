@@ -71,7 +71,7 @@ public final class Json {
             }
             case Collection<?> list
                     when out.getPrettyPrinter() != null
-                            && list.stream().noneMatch(Json::hasParts) ->
+                            && list.stream().noneMatch(Json::isComposite) ->
                     out.writeRawValue(list.stream().map(Json::line).toList().toString());
             case Collection<?> list -> {
                 out.writeStartArray();
@@ -90,7 +90,8 @@ public final class Json {
         }
     }
 
-    private static boolean hasParts(Object it) {
+    /// Returns whether the value is written as an object or an array. A [NodeName] is a record, but is written as a string.
+    private static boolean isComposite(Object it) {
         return it instanceof Record
                 ? !(it instanceof NodeName)
                 : it instanceof Map || it instanceof Collection;

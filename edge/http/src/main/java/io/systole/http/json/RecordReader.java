@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Lists, maps, booleans and optional members may be left out.
 public final class RecordReader {
+    /// Whether a member that the record does not have is an error.
     private final boolean isStrict;
 
     private RecordReader(boolean isStrict) {
@@ -30,16 +31,16 @@ public final class RecordReader {
         return new RecordReader(true).record(JsonReader.read(json), type, "The body");
     }
 
-    /// Ignores the members that the record does not have.
+    /// Like [#read], but ignores the members that the record does not have.
     public static <R extends Record> R readPart(String json, Class<R> type) throws MalformedJson {
         return new RecordReader(false).record(JsonReader.read(json), type, "The body");
     }
 
-    /// @param what the value's name in error messages, beginning with a capital letter
-    private <R extends Record> R record(Object value, Class<R> type, String what)
+    /// @param subject the value's name in error messages, beginning with a capital letter
+    private <R extends Record> R record(Object value, Class<R> type, String subject)
             throws MalformedJson {
         if (!(value instanceof Map<?, ?> members))
-            throw new MalformedJson(what + " must be an object.");
+            throw new MalformedJson(subject + " must be an object.");
         RecordComponent[] components = type.getRecordComponents();
         List<String> known = Arrays.stream(components).map(RecordComponent::getName).toList();
         for (Object name : members.keySet())
@@ -72,20 +73,20 @@ public final class RecordReader {
 
     private Object value(@Nullable Object value, Type type, String name) throws MalformedJson {
         if (type instanceof ParameterizedType it) {
-            Type part = it.getActualTypeArguments()[it.getActualTypeArguments().length - 1];
+            Type elementType = it.getActualTypeArguments()[it.getActualTypeArguments().length - 1];
             if (it.getRawType() == Optional.class)
-                return value == null ? Optional.empty() : Optional.of(value(value, part, name));
-            if (it.getRawType() == List.class) return list(value, part, name);
-            if (it.getRawType() == Map.class) return map(value, part, name);
+                return value == null ? Optional.empty() : Optional.of(value(value, elementType, name));
+            if (it.getRawType() == List.class) return list(value, elementType, name);
+            if (it.getRawType() == Map.class) return map(value, elementType, name);
         }
         if (type == OptionalLong.class)
             return value == null ? OptionalLong.empty() : OptionalLong.of(integer(value, name));
         if (type == boolean.class && value == null) return false;
         if (value == null) throw new MalformedJson("'%s' is missing.".formatted(name));
-        return single(value, (Class<?>) type, name);
+        return nonGenericValue(value, (Class<?>) type, name);
     }
 
-    private Object single(Object value, Class<?> type, String name) throws MalformedJson {
+    private Object nonGenericValue(Object value, Class<?> type, String name) throws MalformedJson {
         if (type.isRecord() && type != NodeName.class)
             return record(value, type.asSubclass(Record.class), "'" + name + "'");
         if (type == boolean.class || type == Boolean.class) {
@@ -112,7 +113,7 @@ public final class RecordReader {
         throw new MalformedJson("'%s' must be a number.".formatted(name));
     }
 
-    /// Drops a fraction.
+    /// Returns the number without its fraction.
     private static long integer(Object value, String name) throws MalformedJson {
         Number number = number(value, name);
         if (Math.abs(number.doubleValue()) > (double) Long.MAX_VALUE) throw outOfRange(name);
@@ -140,23 +141,23 @@ public final class RecordReader {
                 "'%s' must be one of: %s.".formatted(name, String.join(", ", constants.keySet())));
     }
 
-    private List<Object> list(@Nullable Object value, Type part, String name) throws MalformedJson {
+    private List<Object> list(@Nullable Object value, Type elementType, String name) throws MalformedJson {
         if (value == null) return List.of();
         if (!(value instanceof List<?> items))
             throw new MalformedJson("'%s' must be a list.".formatted(name));
         var read = new ArrayList<Object>();
-        for (Object item : items) read.add(value(item, part, name));
+        for (Object item : items) read.add(value(item, elementType, name));
         return List.copyOf(read);
     }
 
-    private Map<String, Object> map(@Nullable Object value, Type part, String name)
+    private Map<String, Object> map(@Nullable Object value, Type elementType, String name)
             throws MalformedJson {
         if (value == null) return Map.of();
         if (!(value instanceof Map<?, ?> members))
             throw new MalformedJson("'%s' must be an object.".formatted(name));
         var read = new LinkedHashMap<String, Object>();
         for (var member : members.entrySet())
-            read.put(member.getKey().toString(), value(member.getValue(), part, name));
+            read.put(member.getKey().toString(), value(member.getValue(), elementType, name));
         return read;
     }
 }

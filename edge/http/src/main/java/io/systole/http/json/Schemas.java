@@ -34,11 +34,12 @@ public final class Schemas {
         return reference(type, Schemas::isOptional);
     }
 
-    private Map<String, Object> reference(Class<?> type, Predicate<Class<?>> optional) {
+    private Map<String, Object> reference(Class<?> type, Predicate<Class<?>> mayBeLeftOut) {
         String name = name(type);
         if (!named.containsKey(name)) {
+            // The placeholder ends the recursion for a record that refers to itself.
             named.put(name, Map.of());
-            named.put(name, object(type, optional));
+            named.put(name, object(type, mayBeLeftOut));
         }
         return Map.of("$ref", "#/components/schemas/" + name);
     }
@@ -49,12 +50,12 @@ public final class Schemas {
         return (outer == null ? "" : name(outer)) + type.getSimpleName();
     }
 
-    private Map<String, Object> object(Class<?> type, Predicate<Class<?>> optional) {
+    private Map<String, Object> object(Class<?> type, Predicate<Class<?>> mayBeLeftOut) {
         var properties = new LinkedHashMap<String, Object>();
         var required = new ArrayList<String>();
         for (RecordComponent component : type.getRecordComponents()) {
-            properties.put(component.getName(), schema(component.getGenericType(), optional));
-            if (!optional.test(component.getType())) required.add(component.getName());
+            properties.put(component.getName(), schema(component.getGenericType(), mayBeLeftOut));
+            if (!mayBeLeftOut.test(component.getType())) required.add(component.getName());
         }
         SequencedMap<String, Object> schema = new LinkedHashMap<>();
         schema.put("type", "object");
@@ -71,25 +72,25 @@ public final class Schemas {
         return isOptional(type) || type == List.class || type == Map.class || type == boolean.class;
     }
 
-    private Map<String, Object> schema(Type type, Predicate<Class<?>> optional) {
+    private Map<String, Object> schema(Type type, Predicate<Class<?>> mayBeLeftOut) {
         if (type instanceof ParameterizedType it) {
-            Type part = it.getActualTypeArguments()[it.getActualTypeArguments().length - 1];
-            if (it.getRawType() == Optional.class) return schema(part, optional);
+            Type elementType = it.getActualTypeArguments()[it.getActualTypeArguments().length - 1];
+            if (it.getRawType() == Optional.class) return schema(elementType, mayBeLeftOut);
             if (it.getRawType() == List.class)
-                return Map.of("type", "array", "items", schema(part, optional));
-            return Map.of("type", "object", "additionalProperties", schema(part, optional));
+                return Map.of("type", "array", "items", schema(elementType, mayBeLeftOut));
+            return Map.of("type", "object", "additionalProperties", schema(elementType, mayBeLeftOut));
         }
-        return single((Class<?>) type, optional);
+        return nonGenericSchema((Class<?>) type, mayBeLeftOut);
     }
 
-    private Map<String, Object> single(Class<?> type, Predicate<Class<?>> optional) {
+    private Map<String, Object> nonGenericSchema(Class<?> type, Predicate<Class<?>> mayBeLeftOut) {
         if (type == String.class || type == NodeName.class) return Map.of("type", "string");
         if (type == Instant.class) return Map.of("type", "string", "format", "date-time");
         if (type == boolean.class || type == Boolean.class) return Map.of("type", "boolean");
         if (type == double.class || type == Double.class) return Map.of("type", "number");
         List<String> words = List.copyOf(Json.constants(type).keySet());
         if (!words.isEmpty()) return Map.of("type", "string", "enum", words);
-        if (type.isRecord()) return reference(type, optional);
+        if (type.isRecord()) return reference(type, mayBeLeftOut);
         return Map.of("type", "integer");
     }
 }
