@@ -43,6 +43,8 @@ public final class InputArchive {
     public record Slot(InputSeries series, Path path, Optional<Integer> number, int limit) {}
 
     /// Reserves the next file of the series.
+    ///
+    /// @param limit the number of files after which the numbers wrap around; 0 turns saving off, and −1 keeps all files
     public Slot next(InputSeries series, int limit) {
         if (limit == 0)
             return new Slot(series, directory.resolve(series.prefix()), Optional.empty(), 0);

@@ -6,6 +6,6 @@ public enum Approval {
     PLAN_ONLY,
     /// Proceed only if nothing is stopped, demoted, moved or fenced as a result.
     IF_HARMLESS,
-    /// `--yes`
+    /// `--yes`: the administrator accepts what the change leads to.
     GIVEN
 }

@@ -18,22 +18,24 @@ record ContinuityExit(
     /// How many seconds the hosts get to probe the refreshed resources.
     private static final int PROBE_SECONDS = 20;
 
-    /// Returns a refusal, or empty if the change disturbs nothing.
+    /// Refreshes the resources that the change of policy would disturb. Returns a refusal if it would still disturb one, or
+    /// else empty.
     Optional<HandoverResult> prepare() throws ToolException {
-        HandoverForecast first = afterContinuity();
+        HandoverForecast first = forecastExit();
         if (!first.needsConsent()) {
             progress.accept(first.text());
             return Optional.empty();
         }
-        // A transition may be under way.
-        if (waiting.isTrueWithin(PROBE_SECONDS, () -> !afterContinuity().needsConsent()))
+        // The difference may be due to a running transition, and end with it.
+        if (waiting.isTrueWithin(PROBE_SECONDS, () -> !forecastExit().needsConsent()))
             return Optional.empty();
-        for (PlanDifference difference : afterContinuity().differences()) {
+        for (PlanDifference difference : forecastExit().differences()) {
             if (!difference.concernsResource()) continue;
             progress.accept("Probing %s again.".formatted(difference.subject()));
             cluster.refresh(difference.subject());
         }
-        // Until its probes return, a resource seems stopped, and any scheduler would start it.
+        // Until its probes return, a resource seems stopped, and any scheduler would start it, so
+        // the plans would not differ. So first wait until Pacemaker's scheduler has nothing to do.
         boolean isIdle =
                 waiting.isTrueWithin(
                         PROBE_SECONDS,
@@ -41,7 +43,7 @@ record ContinuityExit(
                                 forecaster
                                         .forecast(new PlanSource.Running(), new PlanSource.Stock())
                                         .isSame());
-        HandoverForecast forecast = afterContinuity();
+        HandoverForecast forecast = forecastExit();
         if (isIdle && !forecast.needsConsent()) return Optional.empty();
         return Optional.of(
                 new Refused(
@@ -52,7 +54,7 @@ record ContinuityExit(
     }
 
     /// Forecasts the change for Pacemaker's scheduler and for Systole's, because either may decide until all hosts are exchanged.
-    private HandoverForecast afterContinuity() throws ToolException {
+    private HandoverForecast forecastExit() throws ToolException {
         var continuity = new PlanSource.Systole(Policy.CONTINUITY);
         HandoverForecast stock = forecaster.forecast(continuity, new PlanSource.Stock());
         if (stock.needsConsent()) return stock;

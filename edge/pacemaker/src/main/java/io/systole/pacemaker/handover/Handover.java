@@ -41,7 +41,7 @@ public final class Handover {
     private static final String NOT_RUNNING =
             "Pacemaker does not run on this host, so no plans can be compared.";
 
-    /// How many seconds to wait for [#ATTRIBUTE]. A running daemon repeats it every minute.
+    /// How many seconds to wait until the new daemon announces itself in a node attribute, which it repeats every minute.
     private static final int ANNOUNCEMENT_SECONDS = 70;
 
     private final PacemakerTools cluster;
@@ -131,7 +131,7 @@ public final class Handover {
                     "Run `systole scheduler use systole` there first. With --yes it is done here now, and once more a host becomes DC.");
         progress.accept("Trying Systole on this host, beside the cluster.");
         local.tryOut();
-        reportExchange(here);
+        beginExchange(here);
         var postponement = local.useSystole();
         if (postponement.isPresent()) return postponed(postponement.get());
         if (!waiting.isTrueWithin(
@@ -147,7 +147,7 @@ public final class Handover {
                 "Systole decides on " + here,
                 now ->
                         ", by the policy %s.%s"
-                                .formatted(now.policy(), next("systole", now.stockHosts(), here)));
+                                .formatted(now.policy(), nextStepHint("systole", now.stockHosts(), here)));
     }
 
     /// Makes Pacemaker's own scheduler the scheduler of this host.
@@ -194,12 +194,12 @@ public final class Handover {
             progress.accept("Setting the policy of the cluster back to pacemaker.");
             cluster.setClusterOption(POLICY, Policy.PACEMAKER.toString());
         }
-        reportExchange(here);
+        beginExchange(here);
         var postponement = local.useStock();
         if (postponement.isPresent()) return postponed(postponement.get());
         return done(
                 "Pacemaker's own scheduler decides on " + here,
-                now -> "." + next("stock", now.systoleHosts(), here));
+                now -> "." + nextStepHint("stock", now.systoleHosts(), here));
     }
 
     /// Replaces the Systole that runs on this host with the installed version.
@@ -213,6 +213,7 @@ public final class Handover {
         var running = new PlanSource.Running();
         HandoverForecast forecast =
                 forecaster.forecast(running, new PlanSource.Systole(before.policy()));
+        // Restarting the DC's scheduler makes another host DC, whose scheduler may be Pacemaker's.
         boolean mayStockTakeOver =
                 before.host(here).filter(HostScheduler::isDc).isPresent()
                         && !before.stockHosts().isEmpty();
@@ -220,7 +221,7 @@ public final class Handover {
             forecast = forecaster.forecast(running, STOCK);
         var objection = review(forecast, approval);
         if (objection.isPresent()) return objection.get();
-        reportExchange(here);
+        beginExchange(here);
         return local.restart()
                 .map(Handover::postponed)
                 .orElse(new Done("Systole was restarted on %s.".formatted(here)));
@@ -266,15 +267,16 @@ public final class Handover {
         return new Done("The policy is %s from now on.".formatted(policy));
     }
 
+    /// Returns a refusal if a host runs Pacemaker's own scheduler, or may do so because it is offline.
     private static Optional<Refused> hostWithoutSystole(
-            SchedulerStatus status, boolean isConfirmed) {
+            SchedulerStatus status, boolean acceptsOfflineHosts) {
         if (!status.stockHosts().isEmpty())
             return Optional.of(
                     new Refused(
                             "Pacemaker's own scheduler still runs on %s. If one of these becomes DC, it interrupts what continuity protects."
                                     .formatted(String.join(", ", status.stockHosts())),
                             "Run `systole scheduler use systole` there first."));
-        if (!status.offlineHosts().isEmpty() && !isConfirmed)
+        if (!status.offlineHosts().isEmpty() && !acceptsOfflineHosts)
             return Optional.of(
                     new Refused(
                             "Offline, so that its scheduler is not known: %s."
@@ -283,7 +285,8 @@ public final class Handover {
         return Optional.empty();
     }
 
-    /// Returns the result if the command must end here. Otherwise reports the forecast as progress.
+    /// Returns the result if the command must end here: for `--plan`, or for lack of consent. Otherwise reports the
+    /// forecast as progress.
     private Optional<HandoverResult> review(HandoverForecast forecast, Approval approval) {
         if (approval == Approval.PLAN_ONLY)
             return Optional.of(new Planned(forecast.text(), forecast.needsConsent()));
@@ -301,7 +304,9 @@ public final class Handover {
                         + postponement.text());
     }
 
-    private void reportExchange(String here) throws ToolException {
+    /// Reports that the exchange begins, and any other host's exchange that comes first. From here on [#mayHaveChanged] is
+    /// true.
+    private void beginExchange(String here) throws ToolException {
         for (String host : cluster.attribute(TURN).keySet())
             if (!host.equals(here))
                 progress.accept("Waiting for the exchange of the scheduler on %s.".formatted(host));
@@ -320,7 +325,7 @@ public final class Handover {
         }
     }
 
-    private static String next(String scheduler, List<String> hosts, String here) {
+    private static String nextStepHint(String scheduler, List<String> hosts, String here) {
         List<String> others = hosts.stream().filter(host -> !host.equals(here)).toList();
         return others.isEmpty()
                 ? ""

@@ -13,6 +13,7 @@ sealed interface HandoverForecast {
     /// The new scheduler can't plan for this cluster.
     record NoPlan(PlanSource after, String problem) implements HandoverForecast {}
 
+    /// Returns whether the change would disturb a resource or a host, or has an unknown effect.
     default boolean needsConsent() {
         return switch (this) {
             case Compared it -> it.comparison().disturbs();

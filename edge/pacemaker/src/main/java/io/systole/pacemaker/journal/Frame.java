@@ -15,8 +15,9 @@ import java.util.zip.CRC32C;
 @SuppressWarnings("ArrayRecordComponent") // frames are never compared
 record Frame(Instant at, CibVersion version, boolean isWhole, byte[] compressed) {
     /// The size of the two leading fields. The length and the checksum cover only the bytes after these fields.
-    private static final int START = 4 + 4;
+    private static final int PREFIX_SIZE = 4 + 4;
 
+    /// The size of the time, the three numbers of the CIB version, and the byte for `isWhole`.
     private static final int METADATA_SIZE = 8 + 3 * 8 + 1;
 
     /// Returns the frames of a file, up to the first truncated or damaged one.
@@ -28,7 +29,7 @@ record Frame(Instant at, CibVersion version, boolean isWhole, byte[] compressed)
     }
 
     private static Optional<Frame> read(ByteBuffer file) {
-        if (file.remaining() < START + METADATA_SIZE) return Optional.empty();
+        if (file.remaining() < PREFIX_SIZE + METADATA_SIZE) return Optional.empty();
         int length = file.getInt();
         int checksum = file.getInt();
         if (length < METADATA_SIZE
@@ -44,15 +45,15 @@ record Frame(Instant at, CibVersion version, boolean isWhole, byte[] compressed)
 
     ByteBuffer bytes() {
         int length = METADATA_SIZE + compressed.length;
-        var bytes = ByteBuffer.allocate(START + length);
-        bytes.position(START)
+        var bytes = ByteBuffer.allocate(PREFIX_SIZE + length);
+        bytes.position(PREFIX_SIZE)
                 .putLong(at.toEpochMilli())
                 .putLong(version.adminEpoch())
                 .putLong(version.epoch())
                 .putLong(version.updates())
                 .put((byte) (isWhole ? 1 : 0))
                 .put(compressed);
-        bytes.putInt(0, length).putInt(4, checksum(bytes.position(START), length));
+        bytes.putInt(0, length).putInt(4, checksum(bytes.position(PREFIX_SIZE), length));
         return bytes.rewind();
     }
 

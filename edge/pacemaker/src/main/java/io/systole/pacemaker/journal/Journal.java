@@ -30,15 +30,15 @@ public final class Journal implements AutoCloseable {
 
     public static final Period DEFAULT_RETENTION = Period.ofDays(90);
 
-    /// CIBs contain passwords.
+    /// Only the owner may read the files, because CIBs contain passwords.
     private static final Set<PosixFilePermission> PRIVATE =
             PosixFilePermissions.fromString("rw-------");
 
     private final JournalFiles files;
     private final Period kept;
     private final JournalCompressor compressor = new JournalCompressor();
-    private Instant tomorrow = Instant.MIN;
-    private CibVersion latest = new CibVersion(0, 0, 0);
+    private Instant nextDay = Instant.MIN;
+    private CibVersion lastVersion = new CibVersion(0, 0, 0);
     private @Nullable FileChannel file;
 
     /// @param directory is created if necessary
@@ -53,20 +53,21 @@ public final class Journal implements AutoCloseable {
                 Files.setPosixFilePermissions(old, PRIVATE);
     }
 
-    /// After an exception the next update begins a new file.
+    /// Appends an update: as a patch if that applies to the last entry of the file, or else as a whole CIB. After an
+    /// exception the next update begins a new file.
     public void write(Instant at, CibUpdate update) throws IOException {
         FileChannel open = file;
-        boolean fits = update.patch().filter(it -> it.source().equals(latest)).isPresent();
+        boolean patchApplies = update.patch().filter(it -> it.source().equals(lastVersion)).isPresent();
         boolean continuesFile =
-                open != null && at.isBefore(tomorrow) && (fits || update.version().follows(latest));
-        if (open == null || !continuesFile) open = begin(at);
-        boolean isWhole = !continuesFile || !fits;
+                open != null && at.isBefore(nextDay) && (patchApplies || update.version().follows(lastVersion));
+        if (open == null || !continuesFile) open = beginFile(at);
+        boolean isWhole = !continuesFile || !patchApplies;
         Element written = isWhole ? update.document() : update.patch().orElseThrow().diff();
         byte[] compressed = compressor.compress(CibWriter.write(written), isWhole);
         ByteBuffer bytes = new Frame(at, update.version(), isWhole, compressed).bytes();
         try {
             while (bytes.hasRemaining()) open.write(bytes);
-            latest = update.version();
+            lastVersion = update.version();
         } catch (IOException full) {
             endFile();
             if (!continuesFile) Files.deleteIfExists(files.file(at));
@@ -74,7 +75,8 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    private FileChannel begin(Instant at) throws IOException {
+    /// Closes the present file, deletes the expired ones, and opens a new one.
+    private FileChannel beginFile(Instant at) throws IOException {
         endFile();
         Instant today = at.truncatedTo(ChronoUnit.DAYS);
         files.forgetBefore(today.atOffset(ZoneOffset.UTC).minus(kept).toInstant());
@@ -84,7 +86,7 @@ public final class Journal implements AutoCloseable {
                         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                         PosixFilePermissions.asFileAttribute(PRIVATE));
         file = opened;
-        tomorrow = today.plus(1, ChronoUnit.DAYS);
+        nextDay = today.plus(1, ChronoUnit.DAYS);
         return opened;
     }
 

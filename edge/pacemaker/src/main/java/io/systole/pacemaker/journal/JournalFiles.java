@@ -28,7 +28,7 @@ record JournalFiles(Path directory) {
                 try {
                     found.put(NAME.parse(file.getFileName().toString(), Instant::from), file);
                 } catch (DateTimeException malformed) {
-                    // not ours
+                    // The file does not belong to the journal.
                 }
             }
         }

@@ -23,6 +23,8 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
     /// whether it belongs in the gap.
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
+    /// Returns the gap between two successive frames, if there is one. A patch always continues the frame before it, so
+    /// only a whole CIB can end a gap.
     static Optional<JournalGap> between(Frame before, Frame after) {
         return !after.isWhole() || after.version().follows(before.version())
                 ? Optional.empty()
@@ -48,6 +50,7 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
         return isAfterBegin && isBeforeEnd;
     }
 
+    /// Moves another host's time strictly into the gap, so that the journal stays in order despite clock skew.
     private Instant clamp(Instant moment) {
         if (!moment.isAfter(from)) return from.plusMillis(1);
         return moment.isBefore(until) ? moment : until.minusMillis(1);
@@ -71,18 +74,18 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
         var all = new ArrayList<JournalEntry>();
         other.between(earliest(), latest(), all::add);
         var missed = new ArrayList<JournalEntry>();
-        for (int at = 0; at < all.size(); at++) {
-            JournalEntry entry = all.get(at);
+        for (int index = 0; index < all.size(); index++) {
+            JournalEntry entry = all.get(index);
             boolean isLeap =
-                    at > 0
+                    index > 0
                             && entry.update().patch().isPresent()
                             && !entry.update()
                                     .version()
-                                    .follows(all.get(at - 1).update().version());
-            boolean isEnd =
+                                    .follows(all.get(index - 1).update().version());
+            boolean isLeapToEnd =
                     isLeap && entry.update().version().equals(after) && after.compareTo(before) > 0;
-            if (!contains(entry) && !isEnd) continue;
-            if (missed.isEmpty() && isLeap) missed.add(all.get(at - 1));
+            if (!contains(entry) && !isLeapToEnd) continue;
+            if (missed.isEmpty() && isLeap) missed.add(all.get(index - 1));
             missed.add(entry);
         }
         return missed;

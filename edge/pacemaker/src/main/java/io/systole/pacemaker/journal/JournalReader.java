@@ -114,6 +114,7 @@ public final class JournalReader implements PastCibs {
         }
     }
 
+    /// Keeps the last entry that is not later than the moment.
     static final class Last implements Consumer<JournalEntry> {
         private final Instant moment;
         Optional<JournalEntry> entry = Optional.empty();
@@ -132,6 +133,9 @@ public final class JournalReader implements PastCibs {
         read(Frame.all(Files.readAllBytes(file)), file.toString(), reader);
     }
 
+    /// Passes the reader the CIB after each frame.
+    ///
+    /// @param file the name of the source, for error messages
     static void read(List<Frame> frames, String file, Consumer<JournalEntry> reader)
             throws IOException {
         try (var compressor = new JournalCompressor()) {

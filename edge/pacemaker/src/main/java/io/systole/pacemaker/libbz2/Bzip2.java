@@ -48,11 +48,11 @@ public final class Bzip2 {
             var text = ByteBuffer.wrap(bytes, from, length);
             while (text.hasRemaining()) {
                 stream.compress(text, compressed.clear());
-                handOn();
+                writeCompressed();
             }
         }
 
-        private void handOn() throws IOException {
+        private void writeCompressed() throws IOException {
             to.write(compressed.array(), 0, compressed.position());
         }
 
@@ -62,8 +62,8 @@ public final class Bzip2 {
             isClosed = true;
             try (to;
                     stream) {
-                while (!stream.finishCompressing(compressed.clear())) handOn();
-                handOn();
+                while (!stream.finishCompressing(compressed.clear())) writeCompressed();
+                writeCompressed();
             }
         }
     }

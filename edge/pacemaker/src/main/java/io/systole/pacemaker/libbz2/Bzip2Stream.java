@@ -24,22 +24,27 @@ final class Bzip2Stream implements AutoCloseable {
 
     private static final Optional<SymbolLookup> LIBRARY = load();
 
-    private static final MemoryLayout SIDE =
+    /// The fields that `bz_stream` has twice, for input and for output: the next byte, the bytes available, and the total.
+    private static final MemoryLayout BUFFER_FIELDS =
             MemoryLayout.structLayout(
                     ADDRESS.withName("next"),
                     JAVA_INT.withName("available"),
                     MemoryLayout.sequenceLayout(2, JAVA_INT).withName("total"),
                     MemoryLayout.paddingLayout(4));
+    /// The layout of `bz_stream`. Its last four pointers are the library's state and an optional allocator.
     private static final MemoryLayout STREAM =
-            MemoryLayout.structLayout(SIDE, SIDE, MemoryLayout.sequenceLayout(4, ADDRESS));
+            MemoryLayout.structLayout(BUFFER_FIELDS, BUFFER_FIELDS, MemoryLayout.sequenceLayout(4, ADDRESS));
+    // Offsets in `bz_stream`.
     private static final long IN = 0;
-    private static final long OUT = SIDE.byteSize();
-    private static final long AVAILABLE = SIDE.byteOffset(groupElement("available"));
+    private static final long OUT = BUFFER_FIELDS.byteSize();
+    private static final long AVAILABLE = BUFFER_FIELDS.byteOffset(groupElement("available"));
 
+    // Two actions and a result, as `bzlib.h` defines them.
     private static final int RUN = 0;
     private static final int FINISH = 2;
     private static final int STREAM_END = 4;
 
+    /// Holds the library's functions, which are looked up on first use, and so only if it is installed.
     private static final class Functions {
         static final MethodHandle BEGIN_PACKING = find("BZ2_bzCompressInit", 3);
         static final MethodHandle PACK = find("BZ2_bzCompress", 1);
@@ -78,7 +83,7 @@ final class Bzip2Stream implements AutoCloseable {
         }
     }
 
-    /// The layout above is that of 64-bit hosts.
+    /// Returns the library, or empty if it is missing or the host is not a 64-bit one, which the layout above assumes.
     private static Optional<SymbolLookup> load() {
         if (ADDRESS.byteSize() != Long.BYTES) return Optional.empty();
         try {
@@ -118,7 +123,8 @@ final class Bzip2Stream implements AutoCloseable {
         return step(it -> (int) Functions.UNPACK.invokeExact(it), from, to);
     }
 
-    /// The library works on off-heap copies, so that the garbage collector need not wait for it.
+    /// Calls the library once, advances both buffers, and returns whether the stream has ended. The library works on
+    /// off-heap copies, so that the garbage collector need not wait for it.
     @SuppressWarnings("ByteBufferBackingArray") // each wraps a whole array
     private boolean step(Call work, ByteBuffer from, ByteBuffer to) throws IOException {
         int offered = Math.min(from.remaining(), PIECE);

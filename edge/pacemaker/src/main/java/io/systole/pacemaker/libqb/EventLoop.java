@@ -37,13 +37,13 @@ final class EventLoop {
     private final Map<Integer, Watch> watches = new LinkedHashMap<>();
 
     /// The `eventfd` by which [#wake] interrupts `poll`.
-    private final int alarm;
+    private final int wakeUpDescriptor;
 
     private volatile boolean stopping;
 
     EventLoop() {
         try {
-            alarm = (int) EVENTFD.invokeExact(0, 0);
+            wakeUpDescriptor = (int) EVENTFD.invokeExact(0, 0);
         } catch (Throwable thrown) {
             throw Native.unexpected(thrown);
         }
@@ -61,7 +61,7 @@ final class EventLoop {
     ///
     /// @param nextTimeout is called after each wake-up, and returns the longest wait for the next wake-up in milliseconds, or -1
     void run(IntSupplier nextTimeout) {
-        while (!stopping) turn(nextTimeout.getAsInt());
+        while (!stopping) pollOnce(nextTimeout.getAsInt());
     }
 
     /// Ends the loop as soon as the current callback returns.
@@ -72,20 +72,20 @@ final class EventLoop {
 
     void wake() {
         try (Arena arena = Arena.ofConfined()) {
-            long _ = (long) WRITE.invokeExact(alarm, arena.allocateFrom(JAVA_LONG, 1), 8L);
+            long _ = (long) WRITE.invokeExact(wakeUpDescriptor, arena.allocateFrom(JAVA_LONG, 1), 8L);
         } catch (Throwable thrown) {
             throw Native.unexpected(thrown);
         }
     }
 
-    private void turn(int milliseconds) {
+    private void pollOnce(int milliseconds) {
         // A copy, because the callbacks add and remove watches.
         var watched = List.copyOf(watches.entrySet());
         try (Arena arena = Arena.ofConfined()) {
             var entries = arena.allocate((long) POLL_ENTRY * (watched.size() + 1), 4);
-            entry(entries, 0, alarm, POLLIN);
+            setEntry(entries, 0, wakeUpDescriptor, POLLIN);
             for (int i = 0; i < watched.size(); i++)
-                entry(entries, i + 1, watched.get(i).getKey(), watched.get(i).getValue().events());
+                setEntry(entries, i + 1, watched.get(i).getKey(), watched.get(i).getValue().events());
             int ready =
                     (int)
                             POLL.invokeExact(
@@ -93,8 +93,9 @@ final class EventLoop {
                                     watched.size() + 1L,
                                     milliseconds < 0 ? FOR_EVER : milliseconds);
             if (ready <= 0) return; // time is up, or a signal came
+            // Offset 6 of an entry is `revents`. Reading the eventfd resets it.
             if (entries.get(JAVA_SHORT, 6) != 0) {
-                long _ = (long) READ.invokeExact(alarm, arena.allocate(JAVA_LONG), 8L);
+                long _ = (long) READ.invokeExact(wakeUpDescriptor, arena.allocate(JAVA_LONG), 8L);
             }
             for (int i = 0; i < watched.size(); i++) {
                 short events = entries.get(JAVA_SHORT, (i + 1L) * POLL_ENTRY + 6);
@@ -105,7 +106,7 @@ final class EventLoop {
         }
     }
 
-    private static void entry(MemorySegment entries, int index, int descriptor, int events) {
+    private static void setEntry(MemorySegment entries, int index, int descriptor, int events) {
         entries.set(JAVA_INT, (long) index * POLL_ENTRY, descriptor);
         entries.set(JAVA_SHORT, (long) index * POLL_ENTRY + 4, (short) events);
     }
@@ -114,6 +115,7 @@ final class EventLoop {
         Watch watch = watches.get(descriptor);
         if (watch == null) return; // forgotten by a function called before
         int result = (int) DISPATCH.invokeExact(watch.function(), descriptor, events, watch.data());
+        // By a result other than 0 the callback asks to be removed.
         if (result != 0) watches.remove(descriptor, watch);
     }
 }

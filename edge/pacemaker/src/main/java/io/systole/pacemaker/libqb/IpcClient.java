@@ -29,6 +29,7 @@ public final class IpcClient implements AutoCloseable {
                     "qb_ipcc_event_recv",
                     Native.returningLong(ADDRESS, ADDRESS, JAVA_LONG, JAVA_INT));
 
+    // libqb returns negated error numbers. These are EAGAIN and ETIMEDOUT.
     private static final long TRY_AGAIN = -11;
     private static final long TIMED_OUT = -110;
 

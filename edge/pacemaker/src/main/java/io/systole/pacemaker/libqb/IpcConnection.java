@@ -20,7 +20,7 @@ public final class IpcConnection {
     private static final MethodHandle BUFFER_SIZE =
             Native.libqb("qb_ipcs_connection_get_buffer_size", Native.returningInt(ADDRESS));
 
-    /// The buffer is full: the client has to read first.
+    /// libqb's result `-EAGAIN`: the buffer is full, and the client has to read first.
     private static final long TRY_AGAIN = -11;
 
     private final MemorySegment connection;

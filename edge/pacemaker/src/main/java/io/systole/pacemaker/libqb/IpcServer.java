@@ -57,6 +57,7 @@ public final class IpcServer {
                     Native.returningNothing(ADDRESS, JAVA_INT, JAVA_INT, JAVA_INT));
     private static final MethodHandle OWN_GROUP = Native.libc("getegid", Native.returningInt());
 
+    /// The user id that leaves the owner of the buffers as it is.
     private static final int UNCHANGED = -1;
     private static final int OWNER_AND_GROUP = 0660;
     private static final int RETRY_MILLISECONDS = 10;
@@ -64,7 +65,7 @@ public final class IpcServer {
     private final EventLoop loop = new EventLoop();
     private final Arena arena = Arena.ofShared();
     private final Map<MemorySegment, IpcConnection> connections = new LinkedHashMap<>();
-    private final Queue<Runnable> handedOver = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> pendingSends = new ConcurrentLinkedQueue<>();
     private final String name;
     private final Listener listener;
     private final MemorySegment service;
@@ -121,14 +122,16 @@ public final class IpcServer {
 
     /// Queues events for the server's thread to send, unless the client has disconnected by then.
     public void sendEvents(IpcConnection to, List<byte[]> messages) {
-        handedOver.add(() -> {
+        pendingSends.add(() -> {
             if (connections.containsValue(to)) messages.forEach(to::sendEvent);
         });
         loop.wake();
     }
 
+    /// Sends the queued events, and returns the loop's next timeout in milliseconds: short if a client's buffer was full,
+    /// or else -1 for none.
     private int flushEvents() {
-        while (!handedOver.isEmpty()) handedOver.remove().run();
+        while (!pendingSends.isEmpty()) pendingSends.remove().run();
         boolean allSent = true;
         for (IpcConnection connection : connections.values()) allSent &= connection.flush();
         return allSent ? -1 : RETRY_MILLISECONDS;
@@ -136,6 +139,7 @@ public final class IpcServer {
 
     // ---- Callbacks of libqb. They must not throw.
 
+    /// Builds libqb's `qb_ipcs_service_handlers`. The strings name methods of this class.
     private MemorySegment serviceHandlers() {
         FunctionDescriptor simple = Native.returningInt(ADDRESS);
         return structure(
@@ -146,6 +150,7 @@ public final class IpcServer {
                 pointer("destroyed", Native.returningNothing(ADDRESS)));
     }
 
+    /// Builds libqb's `qb_ipcs_poll_handlers`: no function to add a job, then those to add, modify and delete a descriptor.
     private MemorySegment pollHandlers() {
         FunctionDescriptor watching =
                 Native.returningInt(JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, ADDRESS);
@@ -179,7 +184,7 @@ public final class IpcServer {
         return 0;
     }
 
-    /// Clients that are not root reach the shared buffers through the group of this process.
+    /// Accepts each client. One that is not root reaches the shared buffers through the group of this process.
     @SuppressWarnings("unused") // called by libqb
     private int accept(MemorySegment connection, int user, int group) {
         try {

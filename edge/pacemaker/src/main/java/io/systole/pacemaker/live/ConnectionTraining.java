@@ -31,6 +31,7 @@ public final class ConnectionTraining {
         }
     }
 
+    /// Sends a message to a server of this process, and reads it back. The buffer size 0 makes the writer compress it.
     private static void echo() throws MalformedMessageException, InterruptedException {
         var server =
                 new IpcServer(

@@ -40,6 +40,8 @@ final class LatestCib {
         }
     }
 
+    /// Waits for the first CIB, and throws if none arrives.
+    ///
     /// @param usual   the timeout if the CIB manager is absent
     /// @param longest the timeout if the CIB manager is present, but slow. It grows with the [HostSlowness]
     void awaitFirst(CibWatch watch, Duration usual, Duration longest) throws ToolException {

@@ -43,12 +43,12 @@ import java.util.function.Function;
 /// The [Cluster] for the real Pacemaker cluster of this host. It reads a live copy of the CIB, and makes changes through
 /// Pacemaker's command-line tools. Thread-safe.
 public final class LiveCluster implements Cluster, AutoCloseable {
-    private static final Duration FIRST_DOCUMENT = Duration.ofSeconds(10);
+    private static final Duration FIRST_CIB_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration SLOW_HOST_TIMEOUT = Duration.ofMinutes(2);
 
     /// How long a change may take to reach this host's copy of the CIB.
-    private static final Duration ARRIVAL = Duration.ofSeconds(5);
+    private static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofMillis(200);
 
@@ -85,7 +85,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     public static LiveCluster connect(Consumer<CibUpdate> recorder) throws ToolException {
         var cluster = new LiveCluster(recorder);
         try {
-            cluster.latest.awaitFirst(cluster.watch, FIRST_DOCUMENT, SLOW_HOST_TIMEOUT);
+            cluster.latest.awaitFirst(cluster.watch, FIRST_CIB_TIMEOUT, SLOW_HOST_TIMEOUT);
             return cluster;
         } catch (ToolException none) {
             cluster.close();
@@ -142,7 +142,9 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         return change(basis, changed, Optional.of(user));
     }
 
-    /// Returns once the change is visible in [#document].
+    /// Writes the changed configuration as a patch against the DC's version of the CIB, and returns once the change is
+    /// visible in [#document]. It tries again after a change of the status, but refuses if the configuration is no longer
+    /// that of `basis`.
     private ClusterReply change(Element basis, Element changed, Optional<String> user) {
         guard.run();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -150,35 +152,39 @@ public final class LiveCluster implements Cluster, AutoCloseable {
             if (!CibValues.hasSameConfiguration(basis, now))
                 return new ClusterReply.Refused("the configuration has changed meanwhile");
             if (CibValues.hasSameConfiguration(now, changed)) return ClusterReply.accepted();
-            CibVersion own = CibVersion.of(now);
-            CibVersion version = tools.versionForPatch(now);
-            if (version.next().compareTo(own.next()) < 0)
+            CibVersion localVersion = CibVersion.of(now);
+            CibVersion dcVersion = tools.versionForPatch(now);
+            // `next()` resets the update count, so these comparisons see only the epochs, which
+            // change with the configuration.
+            if (dcVersion.next().compareTo(localVersion.next()) < 0)
                 return new ClusterReply.Refused(
                         "this host has a later CIB (%s) than the DC (%s); if that stays so, restart Pacemaker here"
-                                .formatted(own, version));
-            if (version.next().compareTo(own.next()) > 0) {
-                latest.await(it -> CibVersion.of(it).compareTo(own.next()) >= 0, ARRIVAL);
+                                .formatted(localVersion, dcVersion));
+            // The DC has a newer configuration. Wait until it arrives here.
+            if (dcVersion.next().compareTo(localVersion.next()) > 0) {
+                latest.await(it -> CibVersion.of(it).compareTo(localVersion.next()) >= 0, ARRIVAL_TIMEOUT);
                 continue;
             }
             try {
                 tools.change(
-                        version.applyTo(configurationOnly(now, now)),
-                        version.next().applyTo(configurationOnly(now, changed)),
+                        dcVersion.applyTo(configurationOnly(now, now)),
+                        dcVersion.next().applyTo(configurationOnly(now, changed)),
                         user);
-                latest.await(it -> CibVersion.of(it).compareTo(version.next()) >= 0, ARRIVAL);
+                latest.await(it -> CibVersion.of(it).compareTo(dcVersion.next()) >= 0, ARRIVAL_TIMEOUT);
                 return ClusterReply.accepted();
             } catch (ToolException problem) {
                 if (problem.reason() != Reason.OUTDATED)
                     return new ClusterReply.Refused(
                             Secrets.of(now, changed)
                                     .maskedIn(String.valueOf(problem.getMessage())));
-                latest.await(it -> !CibVersion.of(it).equals(own), ARRIVAL);
+                latest.await(it -> !CibVersion.of(it).equals(localVersion), ARRIVAL_TIMEOUT);
             }
         }
         return new ClusterReply.Refused("the cluster is too busy, try again");
     }
 
-    /// Returns the CIB without its status, which only Pacemaker may write.
+    /// Returns the root of `document` with the configuration of `configured`. The status is left out, because only
+    /// Pacemaker may write it.
     private static Element configurationOnly(Element document, Element configured) {
         return document.withChildren(configured.children("configuration").toList());
     }
@@ -207,6 +213,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         return reply(() -> tools.fence(host.value(), action));
     }
 
+    /// Counts a fencing that is still under way after the timeout as accepted.
     @Override
     public ClusterReply fence(NodeName host, FenceAction action, Duration timeout) {
         checkMayChange();
@@ -297,6 +304,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         }
     }
 
+    /// Publishes the time at which the lease of the maintenance run was renewed. To give the lease up, it publishes a time
+    /// that is long past.
     @Override
     public boolean leaseRun(boolean isHeld) {
         try {
@@ -338,6 +347,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         void make() throws ToolException;
     }
 
+    /// Runs the guard and then the request, and converts a failure of the tool to a refusal.
     private ClusterReply reply(Request request) {
         guard.run();
         try {

@@ -50,7 +50,7 @@ public final class ReportReader {
     private final InstantSource clock;
 
     /// The latest request for which [#repeatPrechecks] has finished waiting.
-    private volatile Request latest = Request.NONE;
+    private volatile Request lastRequest = Request.NONE;
 
     private ReportAttributes progress = ReportAttributes.NONE;
     private Instant progressAt = Instant.EPOCH;
@@ -64,11 +64,13 @@ public final class ReportReader {
         this.clock = clock;
     }
 
+    /// Reads the attributes of these types in their order. A failure makes the whole result unreadable.
     private ReportAttributes query(List<ReportType<?>> types, ReportType<?>... further) {
         var values = new TreeMap<String, Map<String, String>>();
         try {
             for (ReportType<?> type : Stream.concat(types.stream(), Stream.of(further)).toList()) {
-                // The end of a daemon matters only for what it has reported.
+                // That a daemon has ended matters only for its reports, so this query is saved if
+                // there are none.
                 if (type.equals(HostSignals.ENDED)
                         && values.values().stream().allMatch(Map::isEmpty)) continue;
                 values.put(type.attribute(), tools.attribute(type.attribute()));
@@ -96,7 +98,7 @@ public final class ReportReader {
                         .map(it -> TaskFailure.ofConnection(it, ADVICE))
                         .or(() -> all.error().map(it -> TaskFailure.ofReports(it, ADVICE)));
         return DaemonReports.ofHosts(
-                new PrecheckReports(all, document, now).combined(latest),
+                new PrecheckReports(all, document, now).combined(lastRequest),
                 all.passedOn(),
                 unknown.map(List::of).orElseGet(() -> FailureReports.of(all, document, now)));
     }
@@ -108,24 +110,24 @@ public final class ReportReader {
     public HostPrechecks prechecks(Element document) {
         return new PrecheckReports(
                         query(PRECHECKS, HostSignals.SCHEDULER), document, clock.instant())
-                .combined(latest);
+                .combined(lastRequest);
     }
 
     /// Requests new prechecks from all hosts, and waits up to 5 s for the hosts that have reported before.
     public void repeatPrechecks(Element document) throws InterruptedException {
         Instant began = clock.instant();
         try {
-            if (readable(document).current().findAny().isEmpty()) return;
+            if (requirePrecheckReports(document).current().findAny().isEmpty()) return;
             long number =
                     PrecheckReport.highestRequest(tools.reports(HostSignals.CHECK_REQUEST)) + 1;
             var request = new Request(number, began, Optional.empty());
             tools.publish(HostSignals.CHECK_REQUEST, number);
             Instant end = clock.instant().plus(ANSWER_TIMEOUT);
             do Thread.sleep(ANSWER_POLL);
-            while (clock.instant().isBefore(end) && readable(document).isAwaited(request));
-            latest = request;
+            while (clock.instant().isBefore(end) && requirePrecheckReports(document).isAwaited(request));
+            lastRequest = request;
         } catch (ToolException failure) {
-            latest =
+            lastRequest =
                     new Request(
                             0,
                             clock.instant(),
@@ -133,7 +135,7 @@ public final class ReportReader {
         }
     }
 
-    private PrecheckReports readable(Element document) throws ToolException {
+    private PrecheckReports requirePrecheckReports(Element document) throws ToolException {
         PrecheckReports reports = precheckReports(document);
         Optional<String> error = reports.attributes().error();
         if (error.isPresent()) throw new ToolException(ToolException.Reason.FAILED, error.get());
@@ -159,7 +161,8 @@ public final class ReportReader {
         return new Reported.Known<>(found);
     }
 
-    /// After a failed query the leftovers that were known remain; if there were none, the result is unknown.
+    /// Returns the domains that failed migrations have left in Xen. The hosts' reports are read only when [XenPollSchedule]
+    /// says so. After a failed query the leftovers that were known remain; if there were none, the result is unknown.
     public synchronized Reported<List<LeftoverDomain>> leftovers(Element document) {
         Instant now = clock.instant();
         if (!schedule.isDue(document, now)) return leftovers;

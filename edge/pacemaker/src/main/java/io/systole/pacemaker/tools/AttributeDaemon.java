@@ -56,7 +56,8 @@ final class AttributeDaemon implements AutoCloseable {
         return Optional.empty();
     }
 
-    /// Pacemaker 2.1.2 to 2.1.4 send no subtype.
+    /// Returns whether the message answers a query. Pacemaker 2.1.2 to 2.1.4 send no subtype, so the element's name counts
+    /// too.
     private static boolean isReply(Element message) {
         return message.attribute("subt", "").equals("query") || message.is("build_query_reply");
     }

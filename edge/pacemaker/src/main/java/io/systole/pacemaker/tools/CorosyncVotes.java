@@ -58,6 +58,7 @@ public final class CorosyncVotes {
             if (member.group(1).equals("0")) device = votes;
             // An unknown member might be the very host that the caller is interested in.
             else if (host == null) return Optional.empty();
+            // `A,V` means that the quorum device is alive and votes for this member.
             else voters.add(new Votes.Voter(host, votes, member.group(3).startsWith("A,V,")));
         }
         Optional<Integer> expected = figure(text, "Expected votes");

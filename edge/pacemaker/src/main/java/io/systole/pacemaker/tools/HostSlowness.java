@@ -34,6 +34,8 @@ public record HostSlowness(int factor) {
     /// If the load can't be read, the usual limits and messages apply.
     static HostSlowness read(Path proc) {
         try {
+            // The file reads like `0.52 0.40 0.31 2/611 4711`. Its fourth number counts the
+            // runnable processes.
             String[] load = Files.readString(proc.resolve("loadavg")).split("[ /]", -1);
             double average = Double.parseDouble(load[0]);
             if (average <= 2) return new HostSlowness(1);
@@ -49,7 +51,9 @@ public record HostSlowness(int factor) {
         }
     }
 
-    /// @param isQueued whether a process waits at this moment, for kernels that don't measure pressure
+    /// Returns whether processes have waited for a processor in at least half of the last ten seconds.
+    ///
+    /// @param isQueued whether a process waits at this moment; the result on kernels that don't measure pressure
     private static boolean isContended(Path proc, boolean isQueued) {
         try {
             var pressure = PRESSURE.matcher(Files.readString(proc.resolve("pressure/cpu")));

@@ -56,21 +56,25 @@ final class LocalPrograms implements Programs {
         return run(timeout, true, command);
     }
 
+    /// Runs a program to its end.
+    ///
+    /// @param isPatient whether the timeout is multiplied by the factor of the [HostSlowness]
     private Result run(Duration timeout, boolean isPatient, List<String> command)
             throws ToolException {
-        // The arguments may be a long report, or hold a secret.
+        // Messages name only the program, because the arguments may be a long report, or hold a
+        // secret.
         String name = "`%s`".formatted(command.getFirst().replaceFirst(".*/", ""));
         Process process = start(command);
         try (var _ = Wait.begin(name)) {
             process.getOutputStream().close();
-            var output = reading(process.getInputStream());
-            var errors = reading(process.getErrorStream());
+            var output = readInBackground(process.getInputStream());
+            var errors = readInBackground(process.getErrorStream());
             for (int round = 1;
                     !process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
                     round++) {
                 HostSlowness now = slowness.get();
                 if (isPatient && round < now.factor()) continue;
-                // The text of a lasting failure must not change with the load.
+                // Under load the text has no figure, because systoled logs each new text.
                 String limit =
                         now.isOverloaded() || round > 1
                                 ? "in time"
@@ -92,7 +96,7 @@ final class LocalPrograms implements Programs {
     private static Process start(List<String> command) throws ToolException {
         String program = command.getFirst();
         try {
-            return started(command);
+            return startFromPathOrSbin(command);
         } catch (IOException failure) {
             // A start also fails for lack of memory or of file descriptors.
             if (!isMissing(program))
@@ -115,7 +119,7 @@ final class LocalPrograms implements Programs {
                 .allMatch(it -> Files.notExists(it.resolve(program)));
     }
 
-    private static CompletableFuture<String> reading(InputStream stream) {
+    private static CompletableFuture<String> readInBackground(InputStream stream) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
@@ -128,7 +132,7 @@ final class LocalPrograms implements Programs {
     }
 
     /// Falls back to `/usr/sbin`, which has Pacemaker's tools but is only in root's PATH.
-    private static Process started(List<String> command) throws IOException {
+    private static Process startFromPathOrSbin(List<String> command) throws IOException {
         try {
             return ChildProcesses.builder(command).start();
         } catch (IOException failure) {

@@ -142,7 +142,7 @@ public final class PacemakerTools {
         Optional<Map<String, String>> direct = programs.nodeAttribute(name);
         if (direct.isPresent()) return direct.get();
         String[] command = {"attrd_updater", "--query", "--all", "--name", name};
-        Result result = start(command);
+        Result result = runUnchecked(command);
         var values = new TreeMap<String, String>();
         // No host has it.
         if (result.exitCode() == INVALID_CONFIGURATION || result.exitCode() == NO_SUCH_OBJECT)
@@ -201,7 +201,7 @@ public final class PacemakerTools {
         String[] command = {
             "crm_attribute", "--type", "crm_config", "--name", name, "--query", "--quiet"
         };
-        Result result = start(command);
+        Result result = runUnchecked(command);
         if (result.exitCode() == NO_SUCH_OBJECT) return Optional.empty();
         return Optional.of(requireSuccess(result, command).output());
     }
@@ -213,7 +213,7 @@ public final class PacemakerTools {
     /// Returns whether a service is enabled in systemd, or empty if that is unknown.
     public Optional<Boolean> startsWithHost(String service) {
         try {
-            return switch (start("systemctl", "is-enabled", service).output()) {
+            return switch (runUnchecked("systemctl", "is-enabled", service).output()) {
                 case "enabled" -> Optional.of(true);
                 case "disabled" -> Optional.of(false);
                 default -> Optional.empty();
@@ -315,7 +315,7 @@ public final class PacemakerTools {
                 "--new",
                 files.write("changed", CibWriter.write(changed))
             };
-            Result patch = start(comparison);
+            Result patch = runUnchecked(comparison);
             if (patch.exitCode() != DIFFERENT) {
                 requireSuccess(patch, comparison);
                 return;
@@ -346,10 +346,11 @@ public final class PacemakerTools {
     }
 
     private Result run(String... command) throws ToolException {
-        return requireSuccess(start(command), command);
+        return requireSuccess(runUnchecked(command), command);
     }
 
-    /// Pacemaker may have received a change although its tool has not ended.
+    /// Runs a tool that changes the cluster. A timeout gets a warning, because Pacemaker may have received the change
+    /// although the tool has not ended.
     private void runChange(String... command) throws ToolException {
         try {
             run(command);
@@ -361,7 +362,8 @@ public final class PacemakerTools {
         }
     }
 
-    private Result start(String... command) throws ToolException {
+    /// Runs a tool to its end, and returns the result without checking the exit code.
+    private Result runUnchecked(String... command) throws ToolException {
         Result result = programs.runPatiently(LIMIT, List.of(command));
         // Until 3.0.1, cibadmin exits with ERROR when the CIB manager needed a new copy of the CIB.
         // A retry is safe: a patch names its version, so none applies twice.

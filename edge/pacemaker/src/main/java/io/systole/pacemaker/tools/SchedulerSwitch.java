@@ -27,6 +27,7 @@ public final class SchedulerSwitch {
     /// The timeout of the script. It should never be reached, because the script ends by itself.
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
+    // Exit codes of the script.
     private static final int POSTPONED = 10;
     private static final int NO_ANSWER = 70;
     private static final int TIMEOUT = 75;
@@ -63,7 +64,7 @@ public final class SchedulerSwitch {
 
     /// Runs Systole's scheduler daemon on test requests, apart from the cluster.
     public void tryOut() throws ToolException {
-        Result result = start("try");
+        Result result = runUnchecked("try");
         if (result.exitCode() != 0)
             throw new ToolException(
                     result.exitCode() == TIMEOUT ? Reason.TIMEOUT : Reason.FAILED,
@@ -75,7 +76,7 @@ public final class SchedulerSwitch {
     ///
     /// Returns normally even if Systole does not answer yet. The caller must then wait for Systole, or switch back.
     public Optional<Postponement> useSystole() throws ToolException {
-        Result result = start("systole");
+        Result result = runUnchecked("systole");
         return result.exitCode() == NO_ANSWER
                 ? Optional.empty()
                 : postponement(requireSuccess("systole", result));
@@ -103,7 +104,7 @@ public final class SchedulerSwitch {
     }
 
     private Result run(String subcommand) throws ToolException {
-        return requireSuccess(subcommand, start(subcommand));
+        return requireSuccess(subcommand, runUnchecked(subcommand));
     }
 
     private Result requireSuccess(String subcommand, Result result) throws ToolException {
@@ -121,7 +122,7 @@ public final class SchedulerSwitch {
         };
     }
 
-    private Result start(String subcommand) throws ToolException {
+    private Result runUnchecked(String subcommand) throws ToolException {
         try {
             return programs.run(LIMIT, List.of(script.toString(), subcommand));
         } catch (ToolException failure) {

@@ -28,6 +28,7 @@ public final class CibWatch implements AutoCloseable {
     /// grow, which lets a short command exit quickly.
     private static final Duration FIRST_WAIT = Duration.ofMillis(10);
 
+    /// How long a new connection waits for its first answer. The time doubles after each failure.
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(2);
     private static final Duration MAX_FIRST_ANSWER = Duration.ofSeconds(30);
 
@@ -78,14 +79,14 @@ public final class CibWatch implements AutoCloseable {
 
     private void run() {
         try {
-            followAlways();
+            followAndReconnect();
         } finally {
             manager = Manager.ABSENT;
             problem = Optional.of("the watch has ended");
         }
     }
 
-    private void followAlways() {
+    private void followAndReconnect() {
         Duration pause = FIRST_PAUSE;
         while (!isClosed) {
             try (var connection = connect()) {
@@ -133,10 +134,11 @@ public final class CibWatch implements AutoCloseable {
     }
 
     private void follow(CibConnection connection) throws MalformedMessageException {
-        CibCopy copy = read(connection);
+        CibCopy copy = reload(connection);
         Duration timeout = FIRST_WAIT;
         while (!isClosed) {
             Optional<Notification> notification = connection.next(timeout);
+            // Growing by a thirtieth keeps each wait short compared with the connection's age.
             if (timeout.compareTo(LONGEST_WAIT) < 0) timeout = timeout.plus(timeout.dividedBy(30));
             if (notification.isEmpty()) continue;
             switch (copy.after(notification.get())) {
@@ -145,12 +147,13 @@ public final class CibWatch implements AutoCloseable {
                     notifyListeners(update);
                 }
                 case Outcome.Unchanged _ -> {}
-                case Outcome.Outdated _ -> copy = read(connection);
+                case Outcome.Outdated _ -> copy = reload(connection);
             }
         }
     }
 
-    private CibCopy read(CibConnection connection) throws MalformedMessageException {
+    /// Queries the whole CIB, and passes it to the listener.
+    private CibCopy reload(CibConnection connection) throws MalformedMessageException {
         var copy = new CibCopy(connection.document());
         problem = Optional.empty();
         manager = Manager.PRESENT;

@@ -16,7 +16,7 @@ public final class MessageReader {
     private int nextPart;
     private int messageNumber;
 
-    /// The remaining parts of a refused message are dropped silently.
+    /// Whether the present message was refused as too large. Its remaining parts are dropped silently.
     private boolean isRefused;
 
     public MessageReader() {
@@ -41,6 +41,7 @@ public final class MessageReader {
         throw new MalformedMessageException("a message of an unknown version");
     }
 
+    /// Reads a message in the layout until Pacemaker 3.0.0, which has no parts, but may be compressed.
     private Message readOld(byte[] bytes, ByteBuffer header) throws MalformedMessageException {
         int flags = header.getInt(HeaderLayout.OLD_FLAGS);
         int length = header.getInt(HeaderLayout.TEXT_LENGTH);
@@ -55,6 +56,7 @@ public final class MessageReader {
                 header.getInt(HeaderLayout.NUMBER), HeaderLayout.UNTIL_3_0_0, flags, text);
     }
 
+    /// Reads a message, or one part of it, in the layout from Pacemaker 3.0.1 on.
     private Optional<Message> readPart(byte[] bytes, ByteBuffer header)
             throws MalformedMessageException {
         int flags = header.getInt(HeaderLayout.FLAGS);

@@ -31,26 +31,26 @@ public final class MessageWriter {
     /// @param number     the same for all parts of one text, another one for the next text
     /// @param bufferSize how many bytes the client can take at once
     public static List<byte[]> event(HeaderLayout layout, int number, String text, int bufferSize) {
-        return written(layout, number, MessageFlags.EVENT, text, bufferSize);
+        return encode(layout, number, MessageFlags.EVENT, text, bufferSize);
     }
 
     /// Encodes a request for which the client awaits a response.
     public static List<byte[]> requestWithReceipt(
             HeaderLayout layout, int number, String text, int bufferSize) {
-        return written(layout, number, MessageFlags.WANTS_RECEIPT, text, bufferSize);
+        return encode(layout, number, MessageFlags.WANTS_RECEIPT, text, bufferSize);
     }
 
     /// Encodes a request that needs no receipt.
     public static List<byte[]> request(
             HeaderLayout layout, int number, String text, int bufferSize) {
-        return written(layout, number, 0, text, bufferSize);
+        return encode(layout, number, 0, text, bufferSize);
     }
 
-    private static List<byte[]> written(
+    private static List<byte[]> encode(
             HeaderLayout layout, int number, int flags, String text, int bufferSize) {
         byte[] bytes = text.getBytes(UTF_8);
         return switch (layout) {
-            case UNTIL_3_0_0 -> List.of(old(number, flags, bytes, bufferSize));
+            case UNTIL_3_0_0 -> List.of(encodeOldLayout(number, flags, bytes, bufferSize));
             case FROM_3_0_1 -> parts(number, flags, bytes, Math.min(bufferSize, LARGEST_PART));
         };
     }
@@ -59,12 +59,12 @@ public final class MessageWriter {
     public static byte[] receipt(Message message) {
         byte[] text = "<ack/>".getBytes(UTF_8);
         return switch (message.layout()) {
-            case UNTIL_3_0_0 -> old(message.number(), 0, text, Integer.MAX_VALUE);
+            case UNTIL_3_0_0 -> encodeOldLayout(message.number(), 0, text, Integer.MAX_VALUE);
             case FROM_3_0_1 -> part(message.number(), 0, 0, text);
         };
     }
 
-    private static byte[] old(int number, int flags, byte[] text, int bufferSize) {
+    private static byte[] encodeOldLayout(int number, int flags, byte[] text, int bufferSize) {
         int length = text.length + ZERO_BYTE;
         boolean fits = length <= bufferSize - HeaderLayout.HEADER;
         byte[] body = fits ? text : compressed(text);
@@ -77,17 +77,17 @@ public final class MessageWriter {
     }
 
     private static List<byte[]> parts(int number, int flags, byte[] text, int bufferSize) {
-        int most = bufferSize - HeaderLayout.HEADER - ZERO_BYTE;
-        if (text.length <= most) return List.of(part(number, flags, 0, text));
+        int maxPartLength = bufferSize - HeaderLayout.HEADER - ZERO_BYTE;
+        if (text.length <= maxPartLength) return List.of(part(number, flags, 0, text));
         var parts = new ArrayList<byte[]>();
-        for (int from = 0; from < text.length; from += most) {
-            int to = Math.min(from + most, text.length);
-            int place =
+        for (int from = 0; from < text.length; from += maxPartLength) {
+            int to = Math.min(from + maxPartLength, text.length);
+            int partFlags =
                     to == text.length
                             ? MessageFlags.PART | MessageFlags.LAST_PART
                             : MessageFlags.PART;
             byte[] piece = Arrays.copyOfRange(text, from, to);
-            parts.add(part(number, flags | place, parts.size(), piece));
+            parts.add(part(number, flags | partFlags, parts.size(), piece));
         }
         return parts;
     }

@@ -45,18 +45,20 @@ final class ReadAhead extends InputStream {
 
     @Override
     public int read() throws IOException {
-        return hasMore() ? Byte.toUnsignedInt(current.get()) : -1;
+        return advance() ? Byte.toUnsignedInt(current.get()) : -1;
     }
 
     @Override
     public int read(byte[] into, int from, int most) throws IOException {
-        if (most > 0 && !hasMore()) return -1;
+        if (most > 0 && !advance()) return -1;
         int count = Math.min(most, current.remaining());
         current.get(into, from, count);
         return count;
     }
 
-    private boolean hasMore() throws IOException {
+    /// Moves on to the next piece if the current one is used up, and returns whether a byte is left. A piece without
+    /// capacity marks the end.
+    private boolean advance() throws IOException {
         try {
             while (!current.hasRemaining() && current.capacity() > 0) {
                 ByteBuffer next = filled.take();

@@ -47,6 +47,7 @@ public record SchedulerRequest(
         return envelope(message).isPresent();
     }
 
+    /// Returns the message's root element without its content, if the message is a scheduler request.
     private static Optional<Element> envelope(Message message) {
         try (var in = message.text().open()) {
             return XmlTreeReader.head(in).filter(SchedulerRequest::isForUs);
@@ -55,6 +56,7 @@ public record SchedulerRequest(
         }
     }
 
+    /// Returns whether the message requests a plan. `pengine` is the scheduler's name in Pacemaker's messages.
     private static boolean isForUs(Element root) {
         return root.attribute("crm_task", "").equals(CALCULATE)
                 && root.attribute("subt", "request").equals("request")
@@ -75,6 +77,7 @@ public record SchedulerRequest(
         }
     }
 
+    /// Cuts the CIB out of a request that can't be parsed, so that Pacemaker's own scheduler can still answer it.
     private static Reading unparsed(Message message, String why) {
         var envelope = envelope(message);
         byte[] text;
@@ -83,6 +86,7 @@ public record SchedulerRequest(
         } catch (MalformedMessageException damaged) {
             return new Reading.Unreadable(String.valueOf(damaged.getMessage()));
         }
+        // In ISO 8859-1 the positions of characters are those of the bytes.
         String bytes = new String(text, StandardCharsets.ISO_8859_1);
         int from = bytes.indexOf("<cib ");
         int to = bytes.lastIndexOf("</crm_xml>");
