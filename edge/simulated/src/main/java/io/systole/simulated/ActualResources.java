@@ -55,7 +55,7 @@ public final class ActualResources {
 
     private final Set<String> single;
     private final Map<String, Map<NodeName, Copy>> copies = new LinkedHashMap<>();
-    private final Map<String, MutableCounters> measures = new LinkedHashMap<>();
+    private final Map<String, MutableCounters> countersByResource = new LinkedHashMap<>();
 
     private final Runnable changed;
     private Listener listener = new Listener() {};
@@ -82,7 +82,7 @@ public final class ActualResources {
         return copies(resource).containsKey(host);
     }
 
-    /// Whether the copy on the host was started with parameters that name another guest.
+    /// Whether a copy runs on the host that was started with parameters that name another guest.
     boolean runsOtherThan(String guest, String resource, NodeName host) {
         return copies(resource).get(host) instanceof Copy.Running running
                 && !running.guest().equals(guest);
@@ -101,19 +101,19 @@ public final class ActualResources {
     }
 
     public ResourceCounters counters(String resource, Instant now) {
-        MutableCounters measure = measure(resource);
+        MutableCounters tally = countersOf(resource);
         Duration open =
-                measure.downSince == null
+                tally.downSince == null
                         ? Duration.ZERO
-                        : Duration.between(measure.downSince, now);
+                        : Duration.between(tally.downSince, now);
         return new ResourceCounters(
-                measure.starts,
-                measure.migrations,
-                measure.stops,
-                measure.crashes,
-                measure.twice,
-                measure.outages,
-                measure.interrupted.plus(open));
+                tally.starts,
+                tally.migrations,
+                tally.stops,
+                tally.crashes,
+                tally.twice,
+                tally.outages,
+                tally.interrupted.plus(open));
     }
 
     // ---- Changes.
@@ -129,21 +129,21 @@ public final class ActualResources {
     /// Starts a copy. If a guest with former parameters was never stopped there, the resource counts as running twice.
     void start(String resource, String guest, NodeName host, Instant at) {
         changed.run();
-        if (runsOtherThan(guest, resource, host)) measure(resource).twice++;
+        if (runsOtherThan(guest, resource, host)) countersOf(resource).twice++;
         else if (runs(resource, host)) return;
         copies(resource).put(host, new Copy.Running(Role.STARTED, guest));
-        MutableCounters measure = measure(resource);
-        measure.starts++;
+        MutableCounters tally = countersOf(resource);
+        tally.starts++;
         listener.started(resource, host);
-        measure.up(at);
-        if (single.contains(resource) && hosts(resource).size() > 1) measure.twice++;
+        tally.up(at);
+        if (single.contains(resource) && hosts(resource).size() > 1) tally.twice++;
     }
 
     /// Starts a further copy of the same guest outside the cluster's control. It is not counted as a start.
     void startByHand(String resource, String guest, NodeName host, Instant at) {
         changed.run();
         copies(resource).put(host, new Copy.Running(Role.STARTED, guest));
-        measure(resource).up(at);
+        countersOf(resource).up(at);
     }
 
     void setRole(String resource, NodeName host, Role role) {
@@ -154,18 +154,18 @@ public final class ActualResources {
     void stop(String resource, NodeName host, Instant at) {
         changed.run();
         if (!(copies(resource).remove(host) instanceof Copy.Running)) return;
-        MutableCounters measure = measure(resource);
-        measure.stops++;
+        MutableCounters tally = countersOf(resource);
+        tally.stops++;
         listener.released(resource);
-        if (hosts(resource).isEmpty()) measure.down(at);
+        if (hosts(resource).isEmpty()) tally.down(at);
     }
 
     void crash(String resource, NodeName host, Instant at) {
         changed.run();
         if (!(copies(resource).remove(host) instanceof Copy.Running)) return;
-        MutableCounters measure = measure(resource);
-        measure.crashes++;
-        if (hosts(resource).isEmpty()) measure.down(at);
+        MutableCounters tally = countersOf(resource);
+        tally.crashes++;
+        if (hosts(resource).isEmpty()) tally.down(at);
     }
 
     void losePower(NodeName host, Instant at) {
@@ -187,7 +187,7 @@ public final class ActualResources {
         if (!(running instanceof Copy.Running))
             throw new IllegalStateException(resource + " does not run on " + source);
         copies(resource).put(target, running);
-        measure(resource).migrations++;
+        countersOf(resource).migrations++;
         listener.released(resource);
     }
 
@@ -195,7 +195,7 @@ public final class ActualResources {
         return copies.computeIfAbsent(resource, _ -> new LinkedHashMap<>());
     }
 
-    private MutableCounters measure(String resource) {
-        return measures.computeIfAbsent(resource, _ -> new MutableCounters());
+    private MutableCounters countersOf(String resource) {
+        return countersByResource.computeIfAbsent(resource, _ -> new MutableCounters());
     }
 }

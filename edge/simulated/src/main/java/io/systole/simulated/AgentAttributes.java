@@ -16,11 +16,12 @@ final class AgentAttributes {
     static final String SCORE = "master-";
 
     private final Element original;
-    private final Set<String> names;
+    /// The attributes that the configuration's rules test, or use as scores.
+    private final Set<String> ruleAttributes;
 
     AgentAttributes(Element original) {
         this.original = original;
-        this.names =
+        this.ruleAttributes =
                 original.children("configuration")
                         .flatMap(Element::selfAndDescendants)
                         .flatMap(it ->
@@ -35,24 +36,24 @@ final class AgentAttributes {
 
     /// Sets the attributes of a node that has joined.
     void restore(NodeName host, NodeStateEditor state) {
-        for (Element pair : of(host))
+        for (Element pair : originalAttributes(host))
             state.setAttribute(pair.attribute("name", ""), pair.attribute("value", ""));
     }
 
-    private List<Element> of(NodeName host) {
+    private List<Element> originalAttributes(NodeName host) {
         return CibValues.nodeState(original, host).stream()
                 .flatMap(state -> state.children("transient_attributes"))
                 .flatMap(Element::selfAndDescendants)
-                .filter(it -> it.is("nvpair") && isKept(it.attribute("name", "")))
+                .filter(it -> it.is("nvpair") && isSetByAgent(it.attribute("name", "")))
                 .toList();
     }
 
-    private boolean isKept(String name) {
-        return names.contains(name) || name.startsWith(SCORE) || name.startsWith("#health");
+    private boolean isSetByAgent(String name) {
+        return ruleAttributes.contains(name) || name.startsWith(SCORE) || name.startsWith("#health");
     }
 
-    /// Returns the promotion score that an agent sets when it starts, or empty if the original CIB already shows which score, if
-    /// any, the agent sets on that host.
+    /// Returns the promotion score that an agent sets when it starts. It is empty if the host was online in the original
+    /// CIB, and that CIB has scores for the resource: the host then keeps the score it had, if any.
     Optional<String> promotionScore(NodeName host, String resource) {
         boolean isKnown =
                 CibValues.isOnline(original, host)

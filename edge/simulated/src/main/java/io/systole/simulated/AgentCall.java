@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /// @param resource the id in the histories: instances of an anonymous clone share one
 /// @param guest    the guest that a VM's parameters name; empty for other resources
 /// @param valid    whether the agent accepts the parameters
+/// @param recurs   whether the operation has an interval
 /// @param level    the check level of a monitor
 /// @param options  the `migrate_options` of a VM
 /// @param partner  the target of `migrate_to`, the source of `migrate_from`
@@ -38,7 +39,7 @@ public record AgentCall(
         boolean hasScript,
         Optional<GuestKind> kind,
         boolean waitsInBackground) {
-    private static final int DEFAULT_TIMEOUT = 20_000;
+    private static final int DEFAULT_TIMEOUT_MILLIS = 20_000;
 
     static AgentCall of(Step step) {
         String partner =
@@ -58,7 +59,7 @@ public record AgentCall(
                 Duration.ofMillis(
                         step.meta("timeout")
                                 .map(text -> LenientParser.atLeast(text, 1))
-                                .orElse(DEFAULT_TIMEOUT)),
+                                .orElse(DEFAULT_TIMEOUT_MILLIS)),
                 ServiceCheck.scripts(step.attributes()).contains(ServiceCheck.SCRIPT)
                         && !(lacks(kind, GuestCapability.CHECKED_ARRIVAL)
                                 && step.operation().equals(Task.MIGRATE_FROM)),

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /// stop. It also keeps the last failure, and the last success of a non-recurring operation. From these it rewrites the host's
 /// history, for example after the election of a DC.
 final class ControllerMemory {
+    /// The step whose parameters the next stop gets, by resource.
     private final Map<String, Step> steps = new HashMap<>();
     private final Map<String, List<Element>> failures = new HashMap<>();
     private final Map<String, List<Element>> successes = new HashMap<>();

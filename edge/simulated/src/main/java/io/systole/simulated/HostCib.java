@@ -20,7 +20,8 @@ final class HostCib implements CibStore {
         this.steps = steps;
     }
 
-    /// Lets the host keep a CIB that is not the DC's. It accepts changes, which are lost when the DC's replaces it.
+    /// Lets the host keep, for this time, a copy of the CIB that is cut off from the DC's. The copy accepts changes, which
+    /// are lost afterwards.
     void detach(Duration duration) {
         detached = document();
         detachedUntil = cluster.now().plus(duration);

@@ -32,6 +32,8 @@ final class HostOperations {
     private final SimulatedTime time;
     private final ConfiguredResources resources;
     private final AgentAttributes attributes;
+    /// Whether a failed monitor was ever repeated. Until then there can be no false alarm, so [#correctFailCounts] has no
+    /// work.
     private boolean hasRetriedMonitor;
 
     HostOperations(
@@ -47,11 +49,14 @@ final class HostOperations {
         this.resources = resources;
     }
 
+    /// Begins a step on the host `performer`. A step with a *router* is for a remote or guest node, and its result is
+    /// recorded for that node.
+    ///
     /// @param controller is notified when the step ends, and when a recurring monitor that the step has started fails later
     void perform(
             NodeName performer, TransitionKey key, Step planned, SimulatedController controller) {
         SimulatedHost host = hosts.apply(performer);
-        Step step = host.memory().appliedTo(name(planned), planned);
+        Step step = host.memory().appliedTo(historyId(planned), planned);
         NodeRef node =
                 step.router().isEmpty()
                         ? cibManager.node(performer)
@@ -63,9 +68,9 @@ final class HostOperations {
                 !step.operation().equals(Task.CANCEL) && !step.operation().equals(Task.DELETE);
         if (!isAgentCall) {
             if (step.operation().equals(Task.DELETE) && step.router().isEmpty())
-                host.forget(name(step));
+                host.forget(historyId(step));
             if (step.operation().equals(Task.CANCEL))
-                host.cancelMonitor(name(step), Duration.ofMillis(step.intervalMillis()));
+                host.cancelMonitor(historyId(step), Duration.ofMillis(step.intervalMillis()));
             time.after(
                     Duration.ofMillis(100),
                     () ->
@@ -82,7 +87,7 @@ final class HostOperations {
         if (step.meta("record_pending").map(LenientParser::isTrue).orElse(true))
             write(node, key, step, AgentResult.pending(time.now()));
         if (step.intervalMillis() > 0)
-            host.cancelMonitor(name(step), Duration.ofMillis(step.intervalMillis()));
+            host.cancelMonitor(historyId(step), Duration.ofMillis(step.intervalMillis()));
         var delay =
                 Duration.ofMillis(LenientParser.atLeast(step.meta("start_delay").orElse("0"), 0));
         host.call(
@@ -90,14 +95,15 @@ final class HostOperations {
                 delay,
                 result -> {
                     if (result.isAsExpected(key.expectedExitCode()))
-                        host.memory().remember(name(step), step);
-                    long number = cibManager.nextCall(node);
+                        host.memory().remember(historyId(step), step);
+                    // Later results of a recurring monitor are recorded under this call id.
+                    long callId = cibManager.nextCall(node);
                     if (step.intervalMillis() > 0)
                         host.monitor(
                                 call,
                                 Duration.ofMillis(step.intervalMillis()),
                                 result,
-                                later -> recordMonitor(node, key, step, number, later, controller));
+                                later -> recordMonitor(node, key, step, callId, later, controller));
                     record(node, key, step, result, controller);
                 });
     }
@@ -113,7 +119,7 @@ final class HostOperations {
         write(node, key, step, result);
         if (succeeded) {
             setPromotionScore(node, step);
-            connect(step);
+            updateRemoteNode(step);
         } else if (!step.meta("on_fail").orElse("").equals("ignore")) countFailure(node, step);
         controller.ended(key, step, succeeded);
     }
@@ -127,8 +133,8 @@ final class HostOperations {
         var history = operation.emptyHistory();
         switch (step.operation()) {
             case Task.CANCEL ->
-                    cibManager.change(node, it -> it.removeEntry(history, cancelled(step)));
-            case Task.DELETE -> cibManager.change(node, it -> it.removeHistory(name(step)));
+                    cibManager.change(node, it -> it.removeEntry(history, cancelledEntryId(step)));
+            case Task.DELETE -> cibManager.change(node, it -> it.removeHistory(historyId(step)));
             default -> {
                 var entries = operation.entries(node.name().value(), key, call, result);
                 remember(node, step, entries, key, result);
@@ -137,6 +143,7 @@ final class HostOperations {
         }
     }
 
+    /// Stores a result in the host's [ControllerMemory], if it is of a kind that Pacemaker's controller keeps.
     private void remember(
             NodeRef node, Step step, List<Element> entries, TransitionKey key, AgentResult result) {
         boolean succeeded = result.isAsExpected(key.expectedExitCode());
@@ -146,7 +153,7 @@ final class HostOperations {
                         && !step.operation().equals(Task.NOTIFY)
                         && !(succeeded && step.intervalMillis() > 0);
         if (isKept)
-            hosts.apply(node.name()).memory().rememberResult(name(step), entries, succeeded);
+            hosts.apply(node.name()).memory().rememberResult(historyId(step), entries, succeeded);
     }
 
     /// Replaces the histories of a host by what its controller remembers. Pending operations and cancelled monitors
@@ -156,6 +163,8 @@ final class HostOperations {
                 host.name(), it -> it.rewriteHistories(history -> remembered(host, history)));
     }
 
+    /// Returns the entries of a rewritten history: the remembered results, and the monitors that still run. The call id -1
+    /// marks a pending operation.
     private static List<Element> remembered(SimulatedHost host, Element history) {
         var entries = new ArrayList<>(host.memory().results(history.id()));
         for (Element entry : history.children()) {
@@ -171,13 +180,13 @@ final class HostOperations {
                 .toList();
     }
 
-    private static String cancelled(Step step) {
+    private static String cancelledEntryId(Step step) {
         String task = step.meta("operation").orElse("monitor");
-        return name(step) + "_" + task + "_" + step.intervalMillis();
+        return historyId(step) + "_" + task + "_" + step.intervalMillis();
     }
 
     /// Returns the resource's id in the histories.
-    private static String name(Step step) {
+    private static String historyId(Step step) {
         return step.resource().orElseThrow().id();
     }
 
@@ -194,11 +203,11 @@ final class HostOperations {
         controller.changed();
     }
 
-    /// Pacemaker does not count failures of probes and live migrations.
+    /// Raises the fail count. Like Pacemaker, it does not count failures of probes and live migrations.
     private void countFailure(NodeRef node, Step step) {
         boolean isProbe = step.operation().equals(Task.MONITOR) && step.intervalMillis() == 0;
         if (isProbe || step.operation().isMigration()) return;
-        var operation = new OperationKey(name(step), step.operation(), step.intervalMillis());
+        var operation = new OperationKey(historyId(step), step.operation(), step.intervalMillis());
         boolean isFatal =
                 step.operation().equals(Task.STOP)
                         || (step.operation().equals(Task.START) && isStartFailureFatal());
@@ -212,7 +221,7 @@ final class HostOperations {
     }
 
     private void setPromotionScore(NodeRef node, Step step) {
-        String resource = name(step);
+        String resource = historyId(step);
         if (!step.operation().equals(Task.START) || !resources.promotable().contains(resource))
             return;
         String name = AgentAttributes.SCORE + resource;
@@ -221,8 +230,9 @@ final class HostOperations {
                 .ifPresent(score -> cibManager.change(node, it -> it.setAttribute(name, score)));
     }
 
-    /// A remote node is online while its connection, the resource of the same name, runs.
-    private void connect(Step step) {
+    /// Records the effect of a successful step on a remote node, which is online while its connection, the resource of the
+    /// same name, runs.
+    private void updateRemoteNode(Step step) {
         var resource = step.resource().orElseThrow();
         if (!resource.provider().equals("pacemaker") || !resource.type().equals("remote")) return;
         var node = new NodeRef(new NodeName(resource.id()), resource.id());
@@ -260,7 +270,7 @@ final class HostOperations {
 
     void forgetFailures(Step step) {
         NodeRef node = cibManager.node(new NodeName(step.target().orElseThrow().name()));
-        if (step.router().isEmpty()) hosts.apply(node.name()).memory().forgetFailure(name(step));
-        cibManager.change(node, it -> it.removeFailures(name(step)));
+        if (step.router().isEmpty()) hosts.apply(node.name()).memory().forgetFailure(historyId(step));
+        cibManager.change(node, it -> it.removeFailures(historyId(step)));
     }
 }

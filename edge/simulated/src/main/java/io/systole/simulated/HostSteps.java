@@ -6,7 +6,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Runs the tasks of one simulated host that concern definitions, and injects [StepFault]s into their steps.
+/// Runs the tasks of one simulated host that concern definitions, and injects [StepFault]s into their steps. A *step* here
+/// is one access of such a task to a file, a host or the CIB, not a step of a transition.
 final class HostSteps {
     /// A fault is dropped if its step is not taken within this time.
     private static final Duration EXPIRY = Duration.ofSeconds(15);
@@ -20,6 +21,7 @@ final class HostSteps {
         T run() throws IOException;
     }
 
+    /// A fault that waits for its step. `seen` counts the matching steps that have passed.
     private static final class Armed {
         final StepFault fault;
         final Instant expiry;
@@ -53,6 +55,7 @@ final class HostSteps {
         return lastFault;
     }
 
+    /// Records that a fault lasts for this time from now on, for [#lastFault].
     void hinder(Duration duration) {
         Instant end = cluster.now().plus(duration);
         if (end.isAfter(lastFault)) lastFault = end;
@@ -70,7 +73,7 @@ final class HostSteps {
     /// Runs a task. It gets a thread only if it may have to sleep.
     void run(Runnable task) {
         armed.removeIf(it -> it.expiry.isBefore(cluster.now()));
-        Runnable mortal =
+        Runnable killable =
                 () -> {
                     try {
                         task.run();
@@ -78,8 +81,8 @@ final class HostSteps {
                         // What the task has done so far stays.
                     }
                 };
-        if (armed.stream().anyMatch(it -> it.fault.sleeps())) threads.start(mortal);
-        else mortal.run();
+        if (armed.stream().anyMatch(it -> it.fault.sleeps())) threads.start(killable);
+        else killable.run();
     }
 
     /// Sleeps, and ends the task if its host or daemon has died.
@@ -94,6 +97,7 @@ final class HostSteps {
         if (!host.isUp()) throw new Killed();
     }
 
+    /// Runs one step of a task, with the injected fault that is due for it, if any.
     <T> T take(StepFault.Step step, Action<T> action) throws IOException {
         checkAlive();
         for (Armed it : armed)

@@ -62,6 +62,7 @@ public final class ResourceFaults {
         running.startByHand(vm, guest, host, cluster.now());
     }
 
+    /// The host on which a resource was killed, and whether a monitor or a migration will notice that.
     public record Crash(NodeName host, boolean isNoticed) {}
 
     /// Removes the VM's domain XML from this host. A guest can still arrive there, but the agent does not see it.
@@ -140,6 +141,9 @@ public final class ResourceFaults {
         running.host(resource).ifPresent(name -> noticeSoon(name, resource, Optional.empty()));
     }
 
+    /// Makes the resource's monitors on the host report soon.
+    ///
+    /// @param exitCode the result to report instead of the true one, if any
     private void noticeSoon(NodeName host, String resource, Optional<Integer> exitCode) {
         cluster.host(host).reportSoon(resource, exitCode);
     }

@@ -25,8 +25,9 @@ import java.util.function.Predicate;
 
 /// Simulates the resource agents: how long a call takes, its effect on [ActualResources], and its exit code.
 final class SimulatedAgents {
-    private static final int SHORTEST_MIGRATION = 20_000;
-    private static final int LONGEST_MIGRATION = 40_000;
+    private static final int MIN_MIGRATION_MILLIS = 20_000;
+    private static final int MAX_MIGRATION_MILLIS = 40_000;
+    /// How long before its timeout a stop destroys a guest that does not shut down.
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private static final HostFiles WITHOUT_DISKS =
@@ -55,7 +56,7 @@ final class SimulatedAgents {
     private final Map<String, Integer> hanging = new HashMap<>();
 
     /// The hosts on which the definition of a VM is missing.
-    private final Set<Copy> missing = new HashSet<>();
+    private final Set<Copy> missingDefinitions = new HashSet<>();
 
     private final Set<Copy> missingDisks = new HashSet<>();
 
@@ -84,6 +85,7 @@ final class SimulatedAgents {
         this.seed = seed;
     }
 
+    /// Returns how long the call takes without an injected fault. A migration that can't begin fails quickly.
     Duration duration(AgentCall call, NodeName host) {
         // A paused guest does not shut down, so the agent destroys it shortly before the timeout.
         if (call.is(Task.STOP)
@@ -109,7 +111,7 @@ final class SimulatedAgents {
     private int migrationMillis(String resource) {
         if (remoteNodes.contains(new NodeName(resource))) return 300;
         return new SplittableRandom(seed * 31 + resource.hashCode())
-                .nextInt(SHORTEST_MIGRATION, LONGEST_MIGRATION);
+                .nextInt(MIN_MIGRATION_MILLIS, MAX_MIGRATION_MILLIS);
     }
 
     boolean isThere(String resource, NodeName host) {
@@ -121,15 +123,15 @@ final class SimulatedAgents {
     }
 
     void removeDefinition(String resource, NodeName host) {
-        missing.add(new Copy(resource, host));
+        missingDefinitions.add(new Copy(resource, host));
     }
 
     void restoreDefinition(String resource, NodeName host) {
-        missing.remove(new Copy(resource, host));
+        missingDefinitions.remove(new Copy(resource, host));
     }
 
     boolean lacksDefinition(String resource, NodeName host) {
-        return missing.contains(new Copy(resource, host));
+        return missingDefinitions.contains(new Copy(resource, host));
     }
 
     void removeDisk(String resource, NodeName host) {
@@ -157,14 +159,14 @@ final class SimulatedAgents {
     /// Returns the results that the host's migration prechecks would have.
     List<PrecheckResult> precheck(String resource, NodeName host) {
         var place = new Copy(resource, host);
-        if (!missing.contains(place) && !missingDisks.contains(place))
+        if (!missingDefinitions.contains(place) && !missingDisks.contains(place))
             return backup(resource, host).stream()
                     .<PrecheckResult>map(it ->
                             new PrecheckResult.Found(
                                     resource, VmFinding.Kind.DISK_JOB, it.format()))
                     .toList();
         var vm = new Hypervisor.Guest(resource, Map.of("config", "/etc/vms/" + resource));
-        if (missing.contains(place)) return List.of(DefinitionPrecheck.missing(vm));
+        if (missingDefinitions.contains(place)) return List.of(DefinitionPrecheck.missing(vm));
         var check = new DefinitionPrecheck(Definition.Kind.LIBVIRT, definition(resource));
         return check.run(vm, WITHOUT_DISKS);
     }
@@ -223,9 +225,10 @@ final class SimulatedAgents {
     /// Does the work and returns the exit code.
     int perform(AgentCall call, NodeName host, Instant now) {
         String resource = call.resource();
-        if (missing.contains(new Copy(resource, host)))
+        if (missingDefinitions.contains(new Copy(resource, host)))
             return reject(call, ExitCode.NOT_INSTALLED, ExitCode.NOT_INSTALLED);
         if (!call.valid()) return reject(call, ExitCode.ERROR, ExitCode.NOT_CONFIGURED);
+        // The connection to a remote node can't start while that node is off.
         if (call.is(Task.START)
                 && remoteNodes.stream().anyMatch(it -> it.isSame(resource) && !isUp.test(it)))
             return ExitCode.ERROR;
@@ -259,12 +262,12 @@ final class SimulatedAgents {
 
     /// Returns the exit code for a missing domain XML or invalid parameters. In these cases `VirtualDomain` does not look for the
     /// guest: a probe reports "not running", and a stop reports success.
-    private int reject(AgentCall call, int ofMonitor, int ofOthers) {
+    private int reject(AgentCall call, int monitorExitCode, int otherExitCode) {
         undo(call);
         return switch (call.action()) {
             case Task.STOP -> ExitCode.OK;
-            case Task.MONITOR -> call.recurs() ? ofMonitor : ExitCode.NOT_RUNNING;
-            default -> ofOthers;
+            case Task.MONITOR -> call.recurs() ? monitorExitCode : ExitCode.NOT_RUNNING;
+            default -> otherExitCode;
         };
     }
 
@@ -293,7 +296,8 @@ final class SimulatedAgents {
         }
     }
 
-    /// Kills the agent at its timeout.
+    /// Kills the agent at its timeout. With `--p2p` or `--postcopy` libvirt continues the migration. Otherwise the paused
+    /// domain on the target is removed, unless the hypervisor lacks [GuestCapability#TIMEOUT].
     ///
     /// @param due when the call would have ended
     void kill(AgentCall call, NodeName host, Instant due) {
@@ -313,7 +317,8 @@ final class SimulatedAgents {
             call.partner().ifPresent(target -> running.removePausedCopy(call.resource(), target));
     }
 
-    /// `VirtualDomain` reports a paused domain as running; only a deeper check sees the difference.
+    /// Returns a monitor's exit code. `VirtualDomain` reports a paused domain as running; only a deeper check sees the
+    /// difference.
     private int monitor(AgentCall call, NodeName host) {
         String resource = call.resource();
         if (!running.isThere(resource, host)) return ExitCode.NOT_RUNNING;

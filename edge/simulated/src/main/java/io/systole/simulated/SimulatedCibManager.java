@@ -29,6 +29,7 @@ final class SimulatedCibManager {
         listeners.add(newListener);
     }
 
+    /// Writes a change of the status.
     void write(Element changed) {
         if (changed != present) publish(increased(changed, "num_updates"));
     }
@@ -54,7 +55,7 @@ final class SimulatedCibManager {
 
     /// Changes the state of a node, which is added if there is none.
     void change(NodeRef node, Consumer<NodeStateEditor> change) {
-        Element made = Element.of("node_state", "id", node.id(), "uname", node.name().value());
+        Element emptyState = Element.of("node_state", "id", node.id(), "uname", node.name().value());
         UnaryOperator<Element> changed =
                 state -> {
                     var record = new NodeStateEditor(state);
@@ -63,13 +64,14 @@ final class SimulatedCibManager {
                 };
         write(
                 present.changingChild(
-                        "status", status -> TreeEdit.childWithId(status, made, changed)));
+                        "status", status -> TreeEdit.childWithId(status, emptyState, changed)));
     }
 
     void change(NodeName node, Consumer<NodeStateEditor> change) {
         change(node(node), change);
     }
 
+    /// Returns the call id for the node's next operation: one more than the highest in its histories.
     long nextCall(NodeRef node) {
         return present.children("status")
                         .flatMap(status -> status.children("node_state"))

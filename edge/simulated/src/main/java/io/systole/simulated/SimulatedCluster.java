@@ -179,6 +179,7 @@ public final class SimulatedCluster implements Cluster {
         started.wake();
     }
 
+    /// Sets a transient attribute of the host, which aborts a running transition.
     void report(NodeName host, String attribute, String value) {
         document.change(host, it -> it.setAttribute(attribute, value));
         controller.changed();
@@ -227,6 +228,7 @@ public final class SimulatedCluster implements Cluster {
         return resources;
     }
 
+    /// Returns the DC, if there is one.
     public Optional<NodeName> coordinator() {
         return controller.coordinator();
     }
@@ -284,6 +286,7 @@ public final class SimulatedCluster implements Cluster {
         return ClusterReply.accepted();
     }
 
+    /// Cleans up the resource on one host. The history of a host that is not a member stays.
     void forget(String resource, NodeName host) {
         host(host).forget(resource);
         document.change(host, it -> it.removeFailures(resource));
@@ -346,7 +349,7 @@ public final class SimulatedCluster implements Cluster {
                 : ReportAttributes.NONE;
     }
 
-    /// Only Xen leaves domains behind, and that is not simulated.
+    /// Returns none: only Xen leaves such domains behind, and that is not simulated.
     @Override
     public Reported<List<LeftoverDomain>> leftoverDomains() {
         return new Reported.Known<>(List.of());

@@ -44,13 +44,15 @@ final class SimulatedController {
     private final HostOperations operations;
     private final SimulatedTime time;
     private final SchedulerCall scheduling;
-    private Optional<NodeName> coordinator = Optional.empty();
+    private Optional<NodeName> dc = Optional.empty();
     private Optional<Transition> transition = Optional.empty();
     private Optional<Instant> recheck = Optional.empty();
     private boolean isCallDue;
+    /// Whether a change or a failure has occurred during the transition, so that the scheduler is called right after it.
     private boolean isOutdated;
-    private int number;
+    private int transitionNumber;
     private int elections;
+    /// Counts the calls of the scheduler, so that a recheck timer can see that a later call has superseded it.
     private long calls;
 
     SimulatedController(
@@ -65,11 +67,12 @@ final class SimulatedController {
     }
 
     Optional<NodeName> coordinator() {
-        return coordinator;
+        return dc;
     }
 
+    /// Handles the election of a DC. Each host's controller then writes its histories again from memory, as in Pacemaker.
     void elected(NodeName host) {
-        coordinator = Optional.of(host);
+        dc = Optional.of(host);
         elections++;
         for (SimulatedHost member : cluster.hosts())
             if (member.isUp() && !cluster.isRemote(member.name()))
@@ -80,12 +83,12 @@ final class SimulatedController {
     /// Rewrites the DC's histories, because the DC rejoins whenever a host joins. The entries of pending operations vanish, but
     /// the transition still waits for their steps.
     void hostJoined() {
-        coordinator.map(cluster::host).ifPresent(operations::rewriteHistories);
+        dc.map(cluster::host).ifPresent(operations::rewriteHistories);
     }
 
     /// Drops the running transition, which the next DC does not know.
     void coordinatorLost() {
-        coordinator = Optional.empty();
+        dc = Optional.empty();
         transition = Optional.empty();
         recheck = Optional.empty();
         isOutdated = false;
@@ -93,7 +96,7 @@ final class SimulatedController {
 
     /// Whether there is a DC, no transition runs, and no call of the scheduler is due.
     boolean isIdle() {
-        return transition.isEmpty() && !isCallDue && coordinator.isPresent();
+        return transition.isEmpty() && !isCallDue && dc.isPresent();
     }
 
     /// Returns when the scheduler wants to be called again even if nothing changes.
@@ -102,14 +105,14 @@ final class SimulatedController {
     }
 
     int transitions() {
-        return number;
+        return transitionNumber;
     }
 
     // ---- Calls of the scheduler.
 
     /// Reacts to a change that the plan depends on: aborts a running transition, and has the scheduler called again.
     void changed() {
-        if (coordinator.isEmpty()) return;
+        if (dc.isEmpty()) return;
         if (transition.isEmpty()) {
             callSchedulerSoon();
             return;
@@ -119,7 +122,7 @@ final class SimulatedController {
         advance();
     }
 
-    /// Several changes at one instant lead to a single call.
+    /// Schedules a call at the present instant, so that several changes at that instant lead to a single call.
     private void callSchedulerSoon() {
         if (isCallDue) return;
         isCallDue = true;
@@ -128,12 +131,12 @@ final class SimulatedController {
 
     private void callScheduler() {
         isCallDue = false;
-        if (coordinator.isEmpty() || transition.isPresent()) return;
-        number++;
+        if (dc.isEmpty() || transition.isPresent()) return;
+        transitionNumber++;
         calls++;
         isOutdated = false;
         var cib = CibReader.fromTree(cluster.document());
-        TransitionGraph graph = scheduling.decide(cib, time.now(), number);
+        TransitionGraph graph = scheduling.decide(cib, time.now(), transitionNumber);
         recheck =
                 graph.header("recheck-by")
                         .map(text -> Instant.ofEpochSecond(LenientParser.integer(text).orElse(0)));
@@ -142,8 +145,9 @@ final class SimulatedController {
             callSchedulerLater(recheck);
             return;
         }
+        // The id of the DC in the transition keys differs after each election.
         String author = new UUID(elections, 0).toString();
-        transition = Optional.of(new Transition(new TransitionKey(0, number, 0, author), graph));
+        transition = Optional.of(new Transition(new TransitionKey(0, transitionNumber, 0, author), graph));
         advance();
     }
 
@@ -160,6 +164,7 @@ final class SimulatedController {
 
     // ---- The transition.
 
+    /// Begins all steps that are ready, and finishes the transition if none is ready or running.
     private void advance() {
         while (transition.isPresent()) {
             Transition running = transition.get();
@@ -182,7 +187,7 @@ final class SimulatedController {
     private void begin(Transition running, Step step) {
         switch (step.kind()) {
             case PSEUDO -> running.steps.confirm(step.id());
-            case CLUSTER -> manage(running, step);
+            case CLUSTER -> performClusterStep(running, step);
             case RESOURCE -> {
                 NodeName performer = performer(step);
                 // Notifications are sent even after the transition was aborted for a lost host.
@@ -212,9 +217,9 @@ final class SimulatedController {
     }
 
     /// Executes a step that the controller performs itself, such as a fencing or shutdown.
-    private void manage(Transition running, Step step) {
+    private void performClusterStep(Transition running, Step step) {
         NodeName node = new NodeName(step.target().orElseThrow().name());
-        running.performers.put(step.id(), coordinator.orElseThrow());
+        running.performers.put(step.id(), dc.orElseThrow());
         Runnable whenDone = () -> ended(running.key, step, true);
         switch (step.operation()) {
             case Task.FENCE -> {
@@ -237,16 +242,16 @@ final class SimulatedController {
 
     /// Handles the result of a step. If a former DC started the step, the result only counts as a change.
     void ended(TransitionKey key, Step step, boolean succeeded) {
-        var mine =
+        var current =
                 transition.filter(running ->
                         running.key.transition() == key.transition()
                                 && running.key.uuid().equals(key.uuid())
                                 && running.performers.containsKey(step.id()));
-        if (mine.isEmpty()) {
+        if (current.isEmpty()) {
             changed();
             return;
         }
-        Transition running = mine.get();
+        Transition running = current.get();
         running.performers.remove(step.id());
         running.migrations.ended(step, succeeded);
         if (succeeded) running.steps.confirm(step.id());

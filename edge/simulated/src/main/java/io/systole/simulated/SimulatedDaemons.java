@@ -67,6 +67,7 @@ final class SimulatedDaemons {
         }
     }
 
+    /// Returns the host's supervisor. Each boot gets a new one, because a daemon loses its memory with its host.
     private MigrationSupervisor supervisor(SimulatedHost host) {
         return daemons.compute(
                         host.name(),

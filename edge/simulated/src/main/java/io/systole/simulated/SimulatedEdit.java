@@ -24,9 +24,15 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// An operator's `systole edit` of a simulated VM, in the steps of the real command. It changes the number of CPUs. If the VM is
-/// kept down for an outdated disk, it also puts in the image that `why` names; if the current version is out of reach, the one that
-/// has the data.
+/// An operator's `systole edit` of a simulated VM. It takes the steps of the real command: it reads each host's copy of the
+/// definition, notes the pending edit in the CIB, writes the next version on the hosts that answer, and records that
+/// version in the CIB. After a failed step it gives up.
+///
+/// The edit changes the number of CPUs. If the VM is down and its definition names an outdated disk, the edit also puts in
+/// the image that the guest last used. If no copy of the current version can be read, the operator writes a new definition
+/// with the image that has the latest data.
+///
+/// @param here the host on which the command runs
 record SimulatedEdit(
         SimulatedCluster cluster,
         CibStore cib,
@@ -55,6 +61,7 @@ record SimulatedEdit(
         }
         if (unreachable.contains(home)) return;
 
+        // The fallback without a usable copy. Its placeholder digest matches no file.
         String text = guest.definition(1, guest.image());
         String digest = "-".repeat(8);
         if (CopyChoice.among(copies, notes.version(), Optional.empty())
@@ -66,6 +73,7 @@ record SimulatedEdit(
                             .map(OutdatedDisk::used)
                             .findFirst()
                             .orElse(SimulatedGuest.image(former));
+            // The number of CPUs cycles through 1, 2 and 3, so each edit changes it.
             text = guest.definition(former.cpus() % 3 + 1, image);
             digest = chosen.copy().digest();
         }
@@ -104,6 +112,7 @@ record SimulatedEdit(
         change(it -> written.appliedTo(DefinitionNotes.of(it, vm)).in(it, vm));
     }
 
+    /// Applies the change to the present CIB, and tries again if it is refused. Returns whether it was accepted.
     private boolean change(UnaryOperator<Element> change) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Element document = cib.document();

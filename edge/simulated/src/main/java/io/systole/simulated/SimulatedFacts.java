@@ -24,7 +24,9 @@ import java.util.Set;
 /// Simulates how `systoled` publishes the [HostFact]s of each host, such as stray guests and missing disks. Nothing is
 /// published before [#start].
 public final class SimulatedFacts {
+    /// The delay of the scan that confirms a suspected stray guest.
     private static final Duration CONFIRMATION_DELAY = Duration.ofSeconds(2);
+    /// How often the hosts are scanned while they report a stray guest or a disk job, so that the report is renewed.
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(30);
 
     private final SimulatedCluster cluster;
@@ -33,6 +35,7 @@ public final class SimulatedFacts {
     private final Map<NodeName, StrayFinder> finders = new HashMap<>();
     private final Map<NodeName, JobFinder> jobFinders = new HashMap<>();
     private final Set<NodeName> frozen = new HashSet<>();
+    /// The time from a change to its report; empty before [#start].
     private Optional<Duration> delay = Optional.empty();
     private Policy policy = Policy.CONTINUITY;
     private String policyEpoch = "unread";
@@ -126,6 +129,7 @@ public final class SimulatedFacts {
         }
         StrayFinder finder = finders.computeIfAbsent(host, StrayFinder::new);
         finder.update(now, names, domains);
+        // A stray guest is reported only if two scans in a row find it.
         if (finder.awaitsConfirmation()) finder.update(now, names, domains);
         if (finder.awaitsConfirmation() && !domains.containsValue(StrayFinder.State.PAUSED))
             scanAgain();

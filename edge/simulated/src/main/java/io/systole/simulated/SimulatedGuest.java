@@ -13,9 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// The disk and the state of one simulated guest: a chain of images, and a TPM with its copy on shared storage. The guest numbers
 /// its acknowledged writes, and writes after each boot and each change of its image. So a boot shows whether writes were lost.
 public final class SimulatedGuest {
-    /// @param readAt    when the agent has read the definition
-    /// @param lastWrite the latest write that the image has
-    /// @param state     the latest change that the restored state has
+    /// What one boot of the guest has found.
+    ///
+    /// @param readAt when the agent has read the definition
+    /// @param lastWrite the number of the latest write that the image has
+    /// @param lostWrites whether the image lacks a later write
+    /// @param state the number of the latest change that the restored TPM state has
+    /// @param lostState whether a later change of the TPM state was never saved
     public record Boot(
             NodeName host,
             Instant readAt,
@@ -26,7 +30,7 @@ public final class SimulatedGuest {
             boolean lostState) {}
 
     private final String name;
-    private final Map<String, Long> lastWrites = new HashMap<>();
+    private final Map<String, Long> lastWriteByImage = new HashMap<>();
     private final Map<String, String> backingFiles = new HashMap<>();
     private final List<Boot> boots = new ArrayList<>();
     private String image;
@@ -60,6 +64,7 @@ public final class SimulatedGuest {
         return List.copyOf(boots);
     }
 
+    /// Takes an external snapshot: the guest continues on a new overlay of its image.
     public void snapshot() {
         String overlay = unusedImage();
         backingFiles.put(overlay, image);
@@ -76,17 +81,18 @@ public final class SimulatedGuest {
         writeTo(unusedImage());
     }
 
+    /// Changes the guest's TPM state.
     public void changeState() {
         state = ++stateChanges;
     }
 
     private String unusedImage() {
-        return "/srv/" + name + "." + lastWrites.size();
+        return "/srv/" + name + "." + lastWriteByImage.size();
     }
 
     private void writeTo(String next) {
         image = next;
-        lastWrites.put(next, ++writes);
+        lastWriteByImage.put(next, ++writes);
         live = null;
     }
 
@@ -101,7 +107,7 @@ public final class SimulatedGuest {
 
     void boot(NodeName host, Definition definition, Instant readAt) {
         String named = image(definition);
-        long lastWrite = lastWrites.getOrDefault(named, 0L);
+        long lastWrite = lastWriteByImage.getOrDefault(named, 0L);
         boots.add(
                 new Boot(
                         host,

@@ -24,11 +24,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The root helper of one simulated host, with its ssh to the others. It runs the real [CopyExchange].
+/// The root helper of one simulated host, with its ssh to the others. It compares running guests with their definitions,
+/// and runs the real [CopyExchange], which keeps the hosts' copies of the definitions current. Its accesses go through
+/// [HostSteps], so that faults can be injected.
 final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchange.ThisHost {
     /// How long a guest that has ended is remembered.
-    private static final Duration MEMORY = Duration.ofSeconds(30);
+    private static final Duration REMEMBERED_FOR = Duration.ofSeconds(30);
 
+    /// The last inspection of a guest: its running domain, this host's copy of its definition, and the resulting report.
     private record Seen(Definition guest, DefinitionCopy copy, GuestReport report, Instant at) {}
 
     private final SimulatedCluster cluster;
@@ -81,6 +84,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
                 });
     }
 
+    /// Inspects one guest, and saves its TPM state if that has changed. The last report is reused if nothing has changed.
     private GuestReport inspect(String vm, DefinitionCopy copy) {
         SimulatedGuest guest = definitions.guest(vm);
         Seen last = seen.get(vm);
@@ -140,7 +144,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
             String vm, DefinitionVersion current, List<String> devices, List<NodeName> peers)
             throws IOException {
         Seen last = seen.get(vm);
-        if (last == null || last.at.plus(MEMORY).isBefore(cluster.now()))
+        if (last == null || last.at.plus(REMEMBERED_FOR).isBefore(cluster.now()))
             throw new IOException("the guest has not been seen here lately");
         return exchange.follow(guest(vm), current, last.guest, devices, peers);
     }
@@ -161,6 +165,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
         var results = new LinkedHashMap<NodeName, Boolean>();
         for (NodeName it : hosts) steps.run(() -> results.put(it, action.test(it)));
         steps.checkAlive();
+        // An action that has no result yet is sleeping in an injected delay.
         if (results.size() < hosts.size()) steps.sleep(timeout);
         return hosts.stream().filter(it -> results.getOrDefault(it, false)).toList();
     }

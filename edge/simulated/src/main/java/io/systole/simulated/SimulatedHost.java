@@ -45,7 +45,7 @@ public final class SimulatedHost {
         }
     }
 
-    /// @param end ends the call now, with the given result
+    /// The injected fault of a running call, and the function that ends the call now with a given result.
     private record Running(Optional<Fault> fault, Consumer<Supplier<AgentResult>> end) {}
 
     /// A recurring monitor: it reports only when its result changes.
@@ -73,11 +73,13 @@ public final class SimulatedHost {
     private final SimulatedAgents agents;
     private final Faults faults;
     private final List<Call> calls = new ArrayList<>();
+    /// How to end each of the running calls early.
     private final Map<Call, Running> endings = new HashMap<>();
+    /// The calls that wait for an earlier call for their resource.
     private final List<Runnable> queue = new ArrayList<>();
     private final Map<String, Monitor> monitors = new LinkedHashMap<>();
     private final ControllerMemory memory = new ControllerMemory();
-    private boolean on;
+    private boolean isOn;
     private boolean broken;
     private int boots;
 
@@ -96,7 +98,7 @@ public final class SimulatedHost {
     }
 
     public boolean isUp() {
-        return on;
+        return isOn;
     }
 
     /// A broken host can't boot until it is repaired.
@@ -113,12 +115,12 @@ public final class SimulatedHost {
     }
 
     void powerOn() {
-        on = true;
+        isOn = true;
         boots++;
     }
 
     void powerOff() {
-        on = false;
+        isOn = false;
         memory.forgetAll();
         calls.forEach(call -> agents.undo(call.call()));
         calls.clear();
@@ -147,15 +149,16 @@ public final class SimulatedHost {
 
     // ---- Agents.
 
+    /// Calls the agent after the delay, unless the host or its controller has died by then.
     void call(AgentCall call, Duration delay, Consumer<AgentResult> whenEnded) {
         int boot = boots;
-        int caller = controllerGeneration;
+        int generation = controllerGeneration;
         if (delay.isZero()) call(call, whenEnded);
         else
             time.after(
                     delay,
                     () -> {
-                        if (on && boots == boot && controllerGeneration == caller)
+                        if (isOn && boots == boot && controllerGeneration == generation)
                             call(call, whenEnded);
                     });
     }
@@ -174,26 +177,27 @@ public final class SimulatedHost {
         Duration length = agents.duration(call, name);
         if (fault.orElse(null) instanceof Fault.Slow(var delay)) length = length.plus(delay);
         var running = new Call(call, began, began.plus(length));
-        boolean isBusy = fault.orElse(null) instanceof Fault.Busy;
-        // Xen pauses a busy guest after five rounds.
+        boolean isGuestBusy = fault.orElse(null) instanceof Fault.Busy;
+        // Xen pauses a busy guest after five rounds, so its migration only takes longer. Under QEMU
+        // it runs into the timeout, unless the supervisor ends it earlier.
         boolean hasLastRound =
                 call.kind().filter(it -> !it.needs(GuestCapability.CONVERGENCE)).isPresent();
-        if (isBusy && hasLastRound) length = length.multipliedBy(2);
+        if (isGuestBusy && hasLastRound) length = length.multipliedBy(2);
         boolean isKilled =
                 fault.orElse(null) instanceof Fault.Hangs
-                        || (isBusy && !hasLastRound)
+                        || (isGuestBusy && !hasLastRound)
                         || length.compareTo(call.timeout()) > 0;
         calls.add(running);
         agents.begin(call, name());
         stopMonitors(call);
         int boot = boots;
-        int caller = controllerGeneration;
+        int generation = controllerGeneration;
         Consumer<Supplier<AgentResult>> end =
                 outcome -> {
                     if (boots != boot || !calls.remove(running)) return;
                     endings.remove(running);
                     AgentResult result = outcome.get();
-                    if (controllerGeneration == caller) whenEnded.accept(result);
+                    if (controllerGeneration == generation) whenEnded.accept(result);
                     var waiting = List.copyOf(queue);
                     queue.clear();
                     waiting.forEach(Runnable::run);
@@ -274,7 +278,7 @@ public final class SimulatedHost {
         monitors.remove(resource + "/" + interval);
     }
 
-    /// An operation that changes the state of the resource ends its monitors.
+    /// Ends the resource's monitors if the call changes its state.
     private void stopMonitors(AgentCall call) {
         switch (call.action()) {
             case Task.STOP, Task.MIGRATE_TO, Task.DEMOTE, Task.PROMOTE ->
@@ -319,6 +323,7 @@ public final class SimulatedHost {
                                     ? ExitCode.ERROR
                                     : exitCode.orElseGet(
                                             () -> agents.perform(monitor.call, name, time.now()));
+                    // After an injected result, another run finds the true state.
                     if (hangs || exitCode.isPresent()) runSoon(monitor, Optional.empty());
                     if (status == monitor.last.status() && code == monitor.last.exitCode()) return;
                     monitor.last = new AgentResult(status, code, "", time.now(), Duration.ZERO);

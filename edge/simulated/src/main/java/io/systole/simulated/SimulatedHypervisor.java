@@ -26,6 +26,7 @@ record SimulatedHypervisor(
     /// How long a request takes to have its effect. A migration may end meanwhile.
     private static final Duration REACTION = Duration.ofMillis(300);
 
+    /// The final pause of a guest that is not busy.
     private static final Duration CALM_PAUSE = Duration.ofMillis(80);
 
     /// The transfer rate in bytes per millisecond.
@@ -61,8 +62,10 @@ record SimulatedHypervisor(
         long whole = Duration.between(call.began(), call.due()).toMillis();
         long elapsed = Duration.between(call.began(), time.now()).toMillis();
         long afterFirstPass = elapsed - whole * 2 / 3;
-        long backlog = Math.max(neededPause(call).toMillis(), (whole - elapsed) * 2 / 3);
-        long passes = Math.max(0, elapsed - whole) / Math.max(1, backlog);
+        // The time that it would take to copy the rest. For a busy guest it never falls below the
+        // pause that the guest needs, so further passes follow after the due time.
+        long backlogMillis = Math.max(neededPause(call).toMillis(), (whole - elapsed) * 2 / 3);
+        long extraPasses = Math.max(0, elapsed - whole) / Math.max(1, backlogMillis);
         return new Copying(
                 new MigrationProgress(
                         progress.share(),
@@ -70,11 +73,11 @@ record SimulatedHypervisor(
                         progress.left(),
                         afterFirstPass < 0
                                 ? OptionalLong.empty()
-                                : OptionalLong.of(2 + passes + afterFirstPass / ROUND_MILLIS),
+                                : OptionalLong.of(2 + extraPasses + afterFirstPass / ROUND_MILLIS),
                         OptionalLong.empty()),
-                backlog * RATE,
+                backlogMillis * RATE,
                 elapsed * RATE,
-                Duration.ofMillis(backlog));
+                Duration.ofMillis(backlogMillis));
     }
 
     @Override

@@ -19,9 +19,9 @@ import java.util.Set;
 /// hour.
 public final class SimulatedLoad {
     private static final int HOST_CORES = 16;
-    private static final long HOST_MEMORY = 256 * 1024;
+    private static final long HOST_MEMORY_MIB = 256 * 1024;
     private static final double IDLE_CORES = 0.2;
-    private static final long VM_MEMORY = 512;
+    private static final long VM_MEMORY_MIB = 512;
     private static final int MEASURED_MINUTES = 30;
 
     /// The usual names of utilization attributes, set by administrators or by the agents `VirtualDomain` and `NodeUtilization`.
@@ -29,6 +29,7 @@ public final class SimulatedLoad {
 
     private static final Set<String> MEMORY = Set.of("memory", "hv_memory", "host_memory");
 
+    /// The host of a VM, and when the VM moved there; empty if it has never moved.
     private record Place(NodeName host, Optional<Instant> arrived) {}
 
     private final SimulatedCluster cluster;
@@ -91,7 +92,7 @@ public final class SimulatedLoad {
                             vm,
                             new LoadReport.Amount(
                                     demands.getOrDefault(vm, IDLE_CORES),
-                                    declared(primitive, MEMORY).orElse(VM_MEMORY)),
+                                    declared(primitive, MEMORY).orElse(VM_MEMORY_MIB)),
                             place.arrived()
                                     .map(it -> Math.max(0, Duration.between(it, at).toMinutes()))
                                     .orElse(LoadReport.Vm.NEVER_MOVED)));
@@ -99,10 +100,11 @@ public final class SimulatedLoad {
         var capacity =
                 new LoadReport.Amount(
                         (double) declared(node, CORES).orElse(HOST_CORES),
-                        declared(node, MEMORY).orElse(HOST_MEMORY));
+                        declared(node, MEMORY).orElse(HOST_MEMORY_MIB));
         return new LoadReport(host, at, MEASURED_MINUTES, capacity, LoadReport.Amount.NONE, vms);
     }
 
+    /// Returns the first positive utilization value of a node or resource that has one of these names.
     private static OptionalLong declared(Element owner, Set<String> names) {
         return owner.children("utilization")
                 .flatMap(it -> it.children("nvpair"))

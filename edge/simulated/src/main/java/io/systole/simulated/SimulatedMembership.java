@@ -46,6 +46,7 @@ public final class SimulatedMembership {
     private final List<PastFencing> fencings = new ArrayList<>();
     private final Set<NodeName> rebooting = new HashSet<>();
     private boolean isFencingBroken;
+    /// Corosync's `wait_for_all`: whether the cluster has started anew, and not all hosts have been up together since.
     private boolean waitsForAll;
     private int boots;
 
@@ -139,7 +140,7 @@ public final class SimulatedMembership {
                 .set(ORIGIN, "peer_update_callback");
     }
 
-    /// A remote node has no controller that joins.
+    /// Records whether the node is online. A remote node has only `in_ccm`, because it has no controller that joins.
     private NodeStateEditor setOnline(NodeName name, NodeStateEditor state, boolean isOnline) {
         boolean isRemote =
                 CibValues.nodeState(cibManager.current(), name)
@@ -235,8 +236,8 @@ public final class SimulatedMembership {
                 clusterNodes().stream().filter(this::isMember).toList(), clusterNodes().size());
     }
 
-    /// As with Corosync's `two_node` and `wait_for_all`, a host of a two-host cluster has quorum alone, but only after it has
-    /// seen the other host.
+    /// Updates `have-quorum`. As with Corosync's `two_node` and `wait_for_all`, a host of a two-host cluster has quorum
+    /// alone, but only after it has seen the other host.
     private void updateQuorum() {
         long members = clusterNodes().stream().filter(this::isMember).count();
         int all = clusterNodes().size();

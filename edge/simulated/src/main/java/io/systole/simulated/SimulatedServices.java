@@ -19,6 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Simulates the services inside the guests, and the packaged script `check-guest` that runs their service checks.
+///
+/// The script checks after a start, after a migration, and in monitors. It records a failure as a *note*, which is a
+/// meta-attribute of the VM ([FailedCheckNotes]). In a start it either blocks until the service answers, or waits in the
+/// background and announces that in a node attribute ([ServiceWait]).
 public final class SimulatedServices {
 
     /// From the start of a guest until its service answers.
@@ -28,7 +32,7 @@ public final class SimulatedServices {
     private static final Duration REPETITION = Duration.ofSeconds(15);
 
     /// The time that the script reserves for recording a failure.
-    private static final Duration NOTING = Duration.ofSeconds(5);
+    private static final Duration RECORDING_TIME = Duration.ofSeconds(5);
 
     private static final String REFUSED = "Connection refused";
 
@@ -52,7 +56,7 @@ public final class SimulatedServices {
     private final Map<String, ServiceWait> awaited = new HashMap<>();
 
     private final SimulatedTime time;
-    private boolean isNoting;
+    private boolean isCopyDue;
 
     SimulatedServices(SimulatedCluster cluster, SimulatedTime time) {
         this.time = time;
@@ -95,12 +99,12 @@ public final class SimulatedServices {
     /// within a second.
     public void keepNotes() {
         cluster.watch(document -> {
-            if (isNoting || !FailedCheckNotes.exist(document)) return;
-            isNoting = true;
+            if (isCopyDue || !FailedCheckNotes.exist(document)) return;
+            isCopyDue = true;
             time.after(
                     Duration.ofSeconds(1),
                     () -> {
-                        isNoting = false;
+                        isCopyDue = false;
                         FailedCheckNotes.due(snapshot()).ifPresent(this::change);
                     });
         });
@@ -119,7 +123,8 @@ public final class SimulatedServices {
         arrived.add(vm);
     }
 
-    /// Returns how long the script makes the agent wait.
+    /// Returns how long the script makes the agent wait. Like the real script, it leaves a third of the operation's timeout
+    /// unused, but at most 30 s.
     Duration delay(AgentCall call) {
         Optional<ServiceCheck> check = check(call);
         if (check.isEmpty() || call.waitsInBackground()) return Duration.ZERO;
@@ -152,7 +157,7 @@ public final class SimulatedServices {
             return false;
         }
         if (check(call).isEmpty() || (call.is(Task.MONITOR) && !call.recurs())) return true;
-        if (call.waitsInBackground()) await(vm, host, check(call).orElseThrow().timeout());
+        if (call.waitsInBackground()) awaitInBackground(vm, host, check(call).orElseThrow().timeout());
         else if (call.is(Task.START)) check(vm, host, Occasion.START);
         else if (isAwaited(vm) && !arrived.contains(vm)) return true;
         else if (arrived.contains(vm)) check(vm, host, Occasion.MIGRATION);
@@ -160,17 +165,21 @@ public final class SimulatedServices {
         return !call.recurs() || isUp(vm) || !asksForRestart(vm);
     }
 
-    private void await(String vm, NodeName host, Duration timeout) {
-        var wait = new ServiceWait(vm, host, cluster.now().plus(timeout).plus(NOTING));
+    private void awaitInBackground(String vm, NodeName host, Duration timeout) {
+        var wait = new ServiceWait(vm, host, cluster.now().plus(timeout).plus(RECORDING_TIME));
         awaited.put(vm, wait);
         arrived.remove(vm);
         change(FailedCheckNotes.without(cluster.document(), vm));
         cluster.report(
                 host, ServiceWait.attribute(vm), Long.toString(wait.until().getEpochSecond()));
-        repeat(wait, cluster.now().plus(BOOT));
+        pollService(wait, cluster.now().plus(BOOT));
     }
 
-    private void repeat(ServiceWait wait, Instant booted) {
+    /// Polls each second until the service answers or the time is up, then records the result and withdraws the node
+    /// attribute.
+    ///
+    /// @param booted the earliest time at which the service can answer
+    private void pollService(ServiceWait wait, Instant booted) {
         String vm = wait.resource();
         time.after(
                 Duration.ofSeconds(1),
@@ -182,9 +191,9 @@ public final class SimulatedServices {
                                     && ServiceCheck.of(cluster.document(), vm).isPresent();
                     boolean isOver =
                             (isUp(vm) && !cluster.now().isBefore(booted))
-                                    || !cluster.now().plus(NOTING).isBefore(wait.until());
+                                    || !cluster.now().plus(RECORDING_TIME).isBefore(wait.until());
                     if (runs && !isOver) {
-                        repeat(wait, booted);
+                        pollService(wait, booted);
                         return;
                     }
                     if (runs) check(vm, wait.host(), Occasion.START);
@@ -196,6 +205,7 @@ public final class SimulatedServices {
                 });
     }
 
+    /// Whether the check has failed after a migration, and the VM is configured to be restarted then.
     private boolean asksForRestart(String vm) {
         var observed = snapshot().observe();
         return observed.failedChecks().stream()

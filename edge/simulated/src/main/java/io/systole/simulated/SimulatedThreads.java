@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Lets blocking code sleep in simulated time. Only one thread runs at any moment, so a run can be repeated exactly.
 final class SimulatedThreads {
+    /// The handshake with one task's thread: `begun` lets the task run, and `ended` signals that it has ended or sleeps.
     private static final class Turn {
         final Semaphore begun = new Semaphore(0);
         final Semaphore ended = new Semaphore(0);

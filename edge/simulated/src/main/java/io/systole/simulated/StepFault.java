@@ -2,13 +2,16 @@ package io.systole.simulated;
 
 import java.time.Duration;
 
-/// A fault that is injected into one step of the protocol of definitions, on the simulated host that takes the step.
+/// A fault that is injected into one step of the protocol that keeps the hosts' copies of VM definitions current. It is
+/// injected on the simulated host that takes the step; see [HostSteps].
 ///
-/// @param skipped how many such steps work before it
-/// @param delay   for [Effect#SLOW] and [Effect#LATE]
+/// @param skipped how many steps of this kind succeed before the fault strikes
+/// @param delay for [Effect#SLOW] and [Effect#LATE]
 public record StepFault(Step step, int skipped, Effect effect, Duration delay) {
     public enum Step {
+        /// Compares the running guests with their definitions.
         INSPECT,
+        /// Compares the host's copies with the current versions.
         COMPARE,
         CHANGE_CIB,
         /// Reads a copy over ssh.
@@ -17,6 +20,7 @@ public record StepFault(Step step, int skipped, Effect effect, Duration delay) {
         WRITE_VERSIONS,
         /// Then replaces the copy itself.
         WRITE,
+        /// Saves a guest's TPM state to shared storage.
         SAVE_STATE
     }
 
@@ -28,8 +32,9 @@ public record StepFault(Step step, int skipped, Effect effect, Duration delay) {
         SLOW,
         /// The answer arrives after the delay.
         LATE,
-        /// The host loses its power.
+        /// The host loses its power before the step.
         DIES_BEFORE,
+        /// The host loses its power right after the step.
         DIES_AFTER
     }
 
