@@ -122,6 +122,7 @@ public final class LiveAccess implements ClusterAccess {
             return tools.controllerState(dc.value()).contains("S_IDLE");
         } catch (ToolException failure) {
             if (failure.reason() == Reason.NO_CLUSTER) throw failure(failure);
+            // If the user may not query the controller, it counts as idle.
             return failure.reason() == Reason.NOT_ALLOWED;
         }
     }
@@ -140,6 +141,7 @@ public final class LiveAccess implements ClusterAccess {
         @Override
         public void pause() throws InterruptedException {
             Thread.sleep(POLL_MILLIS);
+            // The user's rights may be withdrawn while a command waits.
             user.checkMaySee();
         }
     }

@@ -36,8 +36,8 @@ public final class CompletionCommand extends Command {
         return former;
     }
 
-    private CompletionCommand(String shells) {
-        options.positional(shells, Shell.class, "bash|zsh", "The shell.");
+    private CompletionCommand(String arity) {
+        options.positional(arity, Shell.class, "bash|zsh", "The shell.");
         options.help();
         options.addTo(command());
         command()
@@ -65,6 +65,7 @@ public final class CompletionCommand extends Command {
     public Integer call() {
         String script = AutoComplete.bash("systole", command().commandLine().getParent());
         for (Map.Entry<String, String> names : NAMES.entrySet()) {
+            // picocli's script lists the candidates in this variable. Query the cluster instead.
             String variable = names.getKey().replace("|", "") + "_pos_param_args";
             script =
                     script.replace(

@@ -52,14 +52,14 @@ public final class Terminal {
     /// Returns a supplier of the terminal's height, which is refreshed every two seconds because the terminal may be resized.
     public static IntSupplier presentHeight() {
         return new IntSupplier() {
-            private long asked = Long.MIN_VALUE;
+            private long lastPeriod = Long.MIN_VALUE;
             private int height;
 
             @Override
             public int getAsInt() {
-                long second = System.currentTimeMillis() / 2_000;
-                if (second != asked) height = height();
-                asked = second;
+                long period = System.currentTimeMillis() / 2_000;
+                if (period != lastPeriod) height = height();
+                lastPeriod = period;
                 return height;
             }
         };
@@ -78,7 +78,7 @@ public final class Terminal {
                 .map(it -> Math.max(Display.MIN_WIDTH, it));
     }
 
-    /// @param field 0 for lines, 1 for columns
+    /// Returns a figure of `stty size`: field 0 is the lines, and field 1 the columns.
     private static Optional<Integer> size(int field) {
         try {
             var stty =

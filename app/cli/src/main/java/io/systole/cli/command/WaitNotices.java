@@ -56,7 +56,8 @@ public final class WaitNotices {
         return Optional.of("Still waiting for " + String.join(" and ", awaited));
     }
 
-    /// The result's `checkError` still reports the errors of the given stream.
+    /// Wraps the stream, so that each write resets the silence. The wrapper's `checkError` still reports the stream's
+    /// errors.
     PrintStream watched(PrintStream stream) {
         return new PrintStream(stream, true, stream.charset()) {
             @Override

@@ -67,8 +67,8 @@ public record CaseDirectory(Path path) {
                     .map(line -> line.substring(TIME_NOTICE.length()).strip())
                     .findFirst();
         } catch (IOException _) {
-            return Optional
-                    .empty(); // only a hint is lost; the comparison reports an unreadable file
+            // Only a hint is lost. The comparison reports an unreadable file.
+            return Optional.empty();
         }
     }
 

@@ -32,6 +32,7 @@ record CaseSelection(List<RecordedCase> cases) {
             // The top of Pacemaker's repository has a directory xml too, for its schemas.
             if (!dir.hasList() && !hasExpectedResults(path))
                 throw noCases(dir, "it has no expected results (exp, dot, scores, summary)");
+            // This only checks that each name makes a valid path.
             cases.forEach(dir::document);
             return new CaseSelection(cases);
         } catch (IOException failure) {

@@ -12,10 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Compares transition graphs in XML regardless of their ids and order. A graph is reduced to a multiset of *statements*: one
-/// string for its header, and one for each step with its inputs. A statement names steps by operation and node, not by id.
+/// Compares transition graphs in XML regardless of their ids and order. A graph is reduced to a multiset of *statements*:
+/// one string for its header, and one for each step with its inputs, which Pacemaker's XML calls a *synapse*. A statement
+/// names steps by operation and node, not by id.
 final class GraphContent {
-    private static final Set<String> NUMBERED = Set.of("rsc_op", "pseudo_event", "crm_event");
+    private static final Set<String> STEP_ELEMENTS = Set.of("rsc_op", "pseudo_event", "crm_event");
 
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, Integer> statements = new HashMap<>();
@@ -73,7 +74,7 @@ final class GraphContent {
     private String describe(Element synapse) {
         var steps = new ArrayList<String>();
         synapse.children("action_set")
-                .forEach(set -> set.children().forEach(step -> steps.add(flat(step))));
+                .forEach(set -> set.children().forEach(step -> steps.add(canonicalText(step))));
         var inputs = new ArrayList<String>();
         synapse.children("inputs")
                 .forEach(all ->
@@ -91,11 +92,11 @@ final class GraphContent {
         return name == null ? "?" + step.attribute("operation_key", "") : name;
     }
 
-    private static String flat(Element element) {
+    private static String canonicalText(Element element) {
         var attributes = new TreeMap<>(element.attributes());
-        if (NUMBERED.contains(element.name())) attributes.remove("id");
+        if (STEP_ELEMENTS.contains(element.name())) attributes.remove("id");
         List<String> children = new ArrayList<>();
-        for (Element child : element.children()) children.add(flat(child));
+        for (Element child : element.children()) children.add(canonicalText(child));
         Collections.sort(children);
         return "<" + element.name() + attributes + ">" + children;
     }

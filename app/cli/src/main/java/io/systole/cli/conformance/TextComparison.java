@@ -21,7 +21,7 @@ public final class TextComparison {
 
     public static boolean equivalent(OutputKind kind, String expected, String actual) {
         return switch (kind) {
-            case GRAPH -> GraphContent.same(clean(expected), clean(actual));
+            case GRAPH -> GraphContent.same(withoutVersionAttributes(expected), withoutVersionAttributes(actual));
             case SUMMARY -> sections(expected).equals(sections(actual));
             case DOT, SCORES ->
                     new HashSet<>(NormalizedLines.of(expected))
@@ -29,31 +29,32 @@ public final class TextComparison {
         };
     }
 
-    /// Returns the lines that the text `in` has and the text `from` lacks; for graphs, the statements of [GraphContent].
-    public static Set<String> missing(OutputKind kind, String from, String in) {
-        var missing = new TreeSet<>(statements(kind, in));
-        missing.removeAll(statements(kind, from));
+    /// Returns the lines of `reference` that `text` lacks; for graphs, the statements of [GraphContent].
+    public static Set<String> missing(OutputKind kind, String text, String reference) {
+        var missing = new TreeSet<>(statements(kind, reference));
+        missing.removeAll(statements(kind, text));
         return missing;
     }
 
     private static Collection<String> statements(OutputKind kind, String text) {
         return kind == OutputKind.GRAPH
-                ? GraphContent.statements(clean(text))
+                ? GraphContent.statements(withoutVersionAttributes(text))
                 : NormalizedLines.of(text);
     }
 
     static boolean strict(OutputKind kind, String expected, String actual) {
         return switch (kind) {
             case GRAPH ->
-                    NormalizedLines.of(clean(expected)).equals(NormalizedLines.of(clean(actual)));
+                    NormalizedLines.of(withoutVersionAttributes(expected)).equals(NormalizedLines.of(withoutVersionAttributes(actual)));
             case SUMMARY -> NormalizedLines.of(expected).equals(NormalizedLines.of(actual));
+            // The recorded dot graphs and scores have sorted lines.
             case DOT -> NormalizedLines.of(expected).equals(NormalizedLines.of(sortedDot(actual)));
             case SCORES -> NormalizedLines.of(expected).equals(NormalizedLines.of(sorted(actual)));
         };
     }
 
     /// Removes the attributes that differ between versions of the scheduler.
-    private static String clean(String graph) {
+    private static String withoutVersionAttributes(String graph) {
         return BATCH_LIMIT.matcher(FEATURE_SET.matcher(graph).replaceAll("")).replaceAll("");
     }
 

@@ -45,6 +45,7 @@ public final class SeparateCommand extends ClusterCommand {
             throw new Failure(Failure.USAGE, request.validationError().get());
         var cluster = connect();
         List<String> names = NameLookup.movable(cluster.document());
+        // Fails for an unknown name.
         for (String name : request.resources()) vm(cluster, name, names);
         return new RequestExecution(cluster, change, this).run(request);
     }
