@@ -24,7 +24,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The mutable state of a resource while the status is being read. It becomes a [ResourceActivity].
+/// The mutable state of a resource while the status is being read. It becomes a [ResourceActivity], which documents the
+/// fields of the same name.
 final class ActivityBuilder {
     final Resource resource;
     final List<Node> active = new ArrayList<>(0);
@@ -44,7 +45,9 @@ final class ActivityBuilder {
     boolean startPending;
     boolean failureIgnored;
     boolean migratable;
+    /// The resource kept running after a change of its parameters, and has not been started since.
     boolean keptAfterChange;
+    /// The agent can't find the resource with its changed parameters.
     boolean missedAfterChange;
     Optional<InconclusiveChange> changeDoubt = Optional.empty();
 
@@ -94,6 +97,7 @@ final class ActivityBuilder {
         return health;
     }
 
+    /// Marks the resource as failed in a way that only a stop can recover.
     void failToStop() {
         failed = true;
         stopToRecover = true;

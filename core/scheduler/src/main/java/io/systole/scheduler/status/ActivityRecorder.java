@@ -21,7 +21,9 @@ final class ActivityRecorder {
         this.builder = builder;
     }
 
-    /// @param failed it may be active there only because an operation failed
+    /// Records the resource and its ancestors as active on the node.
+    ///
+    /// @param failed whether the resource counts as active there only because an operation has failed
     void add(Resource resource, NodeConditionBuilder node, boolean failed) {
         var activity = builder.of(resource);
         if (activity.active.contains(node.node)) return;
@@ -44,6 +46,7 @@ final class ActivityRecorder {
         resource.parent().ifPresent(parent -> add(parent, node, false));
     }
 
+    /// Records the resource as not active on the node, and likewise each ancestor that has no other child there.
     void remove(Primitive resource, NodeConditionBuilder node) {
         node.running.remove(resource);
         for (Resource it : resource.lineage())
@@ -65,7 +68,8 @@ final class ActivityRecorder {
         }
     }
 
-    /// Resources in a guest node count for the priority of its host, too.
+    /// Adds the resource's priority to that of its node, which `priority-fencing-delay` compares. As in Pacemaker, a
+    /// promoted instance counts one more, and resources in a guest node count for its host, too.
     private void addPriority(
             Primitive primitive, ActivityBuilder activity, NodeConditionBuilder node) {
         int priority = primitive.priority() + (activity.role == Role.PROMOTED ? 1 : 0);
@@ -75,6 +79,8 @@ final class ActivityRecorder {
             builder.of(host).priority += priority;
     }
 
+    /// Whether the resource is active on several nodes. A resource that doesn't require fencing may be recovered before its
+    /// lost node is fenced, so only the nodes that are online and clean count for it.
     private boolean isMultiplyActive(ActivityBuilder activity) {
         if (activity.active.size() < 2) return false;
         if (activity.resource.options().requires().needsFencing()) return true;

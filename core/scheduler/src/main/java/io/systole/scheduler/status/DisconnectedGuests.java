@@ -16,14 +16,14 @@ import java.util.List;
 record DisconnectedGuests(SituationBuilder builder, MigrationStates migrations) {
     /// Whether only the connection is missing. Call this after the histories of all cluster nodes have been read.
     boolean isAlive(Node guest) {
-        if (!areKept() || guest.kind() != Node.Kind.GUEST || guest.launcher().isEmpty())
+        if (!keepsGuestNodes() || guest.kind() != Node.Kind.GUEST || guest.launcher().isEmpty())
             return false;
         Primitive vm = guest.launcher().get();
         return !builder.of(guest.connection().orElseThrow()).failed
                 && (migrations.isBeingSearched(vm) || runs(builder.of(vm)));
     }
 
-    private boolean areKept() {
+    private boolean keepsGuestNodes() {
         return builder.inventoryBuilder.policy().has(Behavior.KEEP_GUEST_NODES);
     }
 
@@ -35,7 +35,7 @@ record DisconnectedGuests(SituationBuilder builder, MigrationStates migrations) 
 
     /// Makes the scheduler leave alone each guest node whose VM is in doubt. Call this after all histories have been read.
     void settle() {
-        if (!areKept()) return;
+        if (!keepsGuestNodes()) return;
         for (Node guest : builder.inventoryBuilder.nodes()) {
             if (guest.kind() != Node.Kind.GUEST) continue;
             guest.launcher()
@@ -56,13 +56,15 @@ record DisconnectedGuests(SituationBuilder builder, MigrationStates migrations) 
             activity.role = Role.STARTED;
             new ActivityRecorder(builder).add(connection, builder.of(host), false);
         }
-        wait(activity, activity.active.getFirst());
+        keepOn(activity, activity.active.getFirst());
         builder.of(guest).pending = true;
         for (Primitive inside : List.copyOf(builder.of(guest).running))
-            wait(builder.of(inside), guest);
+            keepOn(builder.of(inside), guest);
     }
 
-    private static void wait(ActivityBuilder activity, Node node) {
+    /// Keeps the resource on the node, by giving it the migration state of a resource that is in doubt. If a migration of
+    /// its own already binds it to a node, that state stays.
+    private static void keepOn(ActivityBuilder activity, Node node) {
         if (!activity.migrations.decidesNode())
             activity.migrations = MigrationStates.waitingOn(node, activity.migrations);
     }

@@ -59,9 +59,10 @@ final class FailureCounts {
         return !on(node).counts.isEmpty();
     }
 
-    /// Returns the count including expired failures.
+    /// Returns the count including expired failures. Also disables the resource's failure timeout if a failure blocks the
+    /// resource.
     ///
-    /// @param judged the entry that is being evaluated, if any
+    /// @param judged the entry that is being evaluated, if any. Only this entry is then examined for such a failure
     Count raw(Primitive resource, Node node, Optional<HistoryEntry> judged) {
         var known = on(node);
         if (known.counts.isEmpty()) return Count.NONE;

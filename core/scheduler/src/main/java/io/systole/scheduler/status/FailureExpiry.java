@@ -15,6 +15,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /// Decides which recorded failures no longer count, because they are old or because the parameters have changed since.
+///
+/// The rules are those of Pacemaker. A failure is old when `failure-timeout` has passed. For the connection to a remote
+/// node, `reconnect_interval` takes the place of that timeout.
 final class FailureExpiry {
     private final SituationBuilder builder;
     private final FailureCounts counts;
@@ -47,21 +50,24 @@ final class FailureExpiry {
                 builder.inventoryBuilder.changes().at(Instant.ofEpochSecond(endOfCount));
         }
 
-        Optional<String> clearing = Optional.empty();
+        Optional<String> reasonToClear = Optional.empty();
+        // The fail count expires as a whole, after its latest failure. Until then an old entry
+        // still counts.
         if (expired && counts.raw(resource, node.node, judged).failures() > 0) {
-            if (unexpired == 0) clearing = Optional.of("it expired");
+            if (unexpired == 0) reasonToClear = Optional.of("it expired");
             else expired = false;
         } else if (expired && entry.isLastFailure() && reconnects) {
-            clearing = Optional.of("reconnect interval is set");
+            reasonToClear = Optional.of("reconnect interval is set");
         }
-        if (clearing.isEmpty() && !expired && isCauseChanged(resource, node.node, entry)) {
-            clearing = Optional.of("resource parameters have changed");
+        if (reasonToClear.isEmpty() && !expired && isCauseChanged(resource, node.node, entry)) {
+            reasonToClear = Optional.of("resource parameters have changed");
         }
-        clearing.ifPresent(reason -> clear(resource, node.node, reason));
+        reasonToClear.ifPresent(reason -> clear(resource, node.node, reason));
         return expired && !isStateProbe(entry);
     }
 
-    /// A remote node is reconnected only after it has been fenced.
+    /// Whether the entry is a recurring monitor of a connection whose remote node has not been fenced yet. Its failure must
+    /// not expire, because the node may be reconnected only after the fencing.
     private boolean awaitsFencing(Primitive connection, HistoryEntry entry) {
         if (!builder.inventoryBuilder.options().fencingEnabled()) return false;
         if (!entry.task().equals(Task.MONITOR) || !entry.interval().isRecurring()) return false;
@@ -73,6 +79,8 @@ final class FailureExpiry {
         // The digest of an arrival monitor includes its level, so it never matches.
         if (!entry.isLastFailure() || isAlertOnlyArrivalMonitor(resource, entry)) return false;
         if (!entry.task().equals(Task.START) && !entry.task().equals(Task.MONITOR)) return false;
+        // The parameters of a bundle's connection may include the address of its container's host,
+        // so they can be compared only after placement.
         if (BundleAddress.dependsOnHost(
                 resource, () -> builder.inventoryBuilder.parameters(resource, Optional.of(node)))) {
             builder.deferredFailures.add(new DeferredFailure(resource, node, entry));
@@ -97,7 +105,8 @@ final class FailureExpiry {
         builder.recoveryNeeds.add(new RecoveryNeed.FailuresExpired(resource, node, reason, remote));
     }
 
-    /// A probe that determined the state has not failed, however old it is.
+    /// Whether the entry is a probe that has determined the resource's state. Such a result is no failure, so it never
+    /// expires.
     private static boolean isStateProbe(HistoryEntry entry) {
         return entry.isProbe()
                 && switch (entry.exitCode()) {

@@ -20,6 +20,8 @@ final class FailureHandling {
     private final ActivityRecorder recorder;
     private final Evacuations evacuations;
     private final DisconnectedGuests guests;
+    /// The containers of bundles that must be stopped. [StatusInterpreter] requests their stops after all histories have
+    /// been read, when it is known where they run.
     private final Deque<Primitive> containersToStop;
 
     FailureHandling(
@@ -46,8 +48,11 @@ final class FailureHandling {
         if (active && !node.online && !node.maintenance && activity.managed)
             fenceLost(resource, activity, node);
 
+        // The fencing of an unclean node recovers its resources, so `on-fail` does not apply there.
         OnFail strategy = node.unclean ? OnFail.IGNORE : found;
         apply(strategy, resource, activity, node, active, failedAt);
+        // After its connection has failed, a remote node is fenced even if the connection can be
+        // reopened. See `fenceLost`.
         if (activity.failed && resource.isConnection()) {
             resource.remoteNode()
                     .map(builder::of)
@@ -63,17 +68,22 @@ final class FailureHandling {
                         activity.failToStop();
             }
         } else if (activity.historyId.filter(id -> id.contains(":")).isPresent()) {
+            // The clone instance does not run here, so it is free to take another node's history,
+            // and must not keep this node's name for it.
             resolver.forget(resource);
         } else {
             builder.recoveryNeeds.add(new RecoveryNeed.StopsNotNeeded(resource, node.node));
         }
+        // A stop on the source of a half-finished migration does not stop the resource on the
+        // target.
         boolean leftForTarget =
                 activity.halfDone.filter(it -> it.source() == node.node).isPresent();
         if (activity.role == Role.STOPPED && !activity.active.isEmpty() && leftForTarget)
             activity.role = Role.STARTED;
     }
 
-    /// An anonymous instance makes the state known for its ancestors, too.
+    /// Records that the resource's state on the node is known, so that it needs no probe there. For an anonymous clone
+    /// instance this also holds for its group and its clone.
     private void noteKnown(Primitive resource, Node node) {
         builder.of(resource).knownOn.add(node);
         Resource at = resource;
@@ -85,6 +95,9 @@ final class FailureHandling {
         }
     }
 
+    /// Requests fencing for a node that is offline while a resource is still recorded as active on it. A remote node whose
+    /// connection has not failed is marked as not seen: its fencing is then revoked if the connection can be opened on
+    /// another host.
     private void fenceLost(
             Primitive resource, ActivityBuilder activity, NodeConditionBuilder node) {
         if (guests.isAlive(node.node)) return;
@@ -156,6 +169,8 @@ final class FailureHandling {
         }
     }
 
+    /// Recovers a failed connection: fences its remote node, and stops the connection. With `reconnect_interval` the
+    /// connection stays stopped until the failure expires.
     private void resetRemote(
             Primitive connection,
             ActivityBuilder activity,

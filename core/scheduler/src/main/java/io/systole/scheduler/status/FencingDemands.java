@@ -27,6 +27,7 @@ final class FencingDemands {
         if (node.isGuest() && node.launcher().isPresent()) {
             resetGuest(condition, node.launcher().get());
         } else if (node.connection().filter(this::hasLostItsLauncher).isPresent()) {
+            // There is no VM or container to restart, so only the connection can be stopped.
             builder.of(node.connection().get()).failToStop();
         } else if (node.isPacemakerRemote()) {
             boolean unmanaged = node.connection().filter(it -> !builder.of(it).managed).isPresent();
@@ -37,6 +38,7 @@ final class FencingDemands {
             condition.unclean = true;
             record(condition, demand);
         } else if (condition.isBeingEvacuated() && demand.evacuateUntil().isEmpty()) {
+            // A reason that allows no evacuation ends the evacuation.
             condition.fencing = Optional.of(demand);
         }
     }
@@ -62,16 +64,18 @@ final class FencingDemands {
         if (node.fencing.isEmpty()) node.fencing = Optional.of(demand);
     }
 
+    /// Whether fencing the node could succeed, by Pacemaker's rules. Without quorum only an online node can be fenced,
+    /// unless `no-quorum-policy` is `ignore`. A guest node can be fenced unless its VM is on an offline host that can't be.
     boolean isPossible(Node node) {
         return isPossible(node, new BitSet());
     }
 
-    /// @param inside guests visited so far. A guest that is recorded as running inside itself can't be fenced
-    private boolean isPossible(Node node, BitSet inside) {
+    /// @param visited the guest nodes visited so far. A guest that is recorded as running inside itself can't be fenced
+    private boolean isPossible(Node node, BitSet visited) {
         if (node.isGuest() && node.launcher().isPresent()) {
-            if (inside.get(node.index())) return false;
-            inside.set(node.index());
-            return isPossibleForGuest(node.launcher().get(), inside);
+            if (visited.get(node.index())) return false;
+            visited.set(node.index());
+            return isPossibleForGuest(node.launcher().get(), visited);
         }
         var inventoryBuilder = builder.inventoryBuilder;
         var options = inventoryBuilder.options();
@@ -84,15 +88,15 @@ final class FencingDemands {
                 || allHostsAreOnline(node);
     }
 
-    private boolean isPossibleForGuest(Primitive launcher, BitSet inside) {
+    private boolean isPossibleForGuest(Primitive launcher, BitSet visited) {
         for (Node host : builder.of(launcher).active) {
-            if (!builder.of(host).online && !isPossible(host, inside)) return false;
+            if (!builder.of(host).online && !isPossible(host, visited)) return false;
         }
         return true;
     }
 
-    /// Whether every node that may run the connection is online. In an asymmetric cluster these nodes aren't known
-    /// here.
+    /// Whether every node that may run the connection is online. As in Pacemaker, these are the nodes that existed when the
+    /// connection was created, except bundle nodes. In an asymmetric cluster they are not known yet, so none counts.
     private boolean allHostsAreOnline(Node remote) {
         var connection = remote.connection();
         if (connection.isEmpty() || !builder.inventoryBuilder.options().symmetric()) return true;

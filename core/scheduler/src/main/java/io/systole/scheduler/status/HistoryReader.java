@@ -43,21 +43,24 @@ final class HistoryReader {
         this.failureHandling = failureHandling;
     }
 
-    /// @return whether the history belongs to a removed resource that was contained in another
+    /// Reads the history into the state of its resource and node.
+    ///
+    /// @return whether the history belongs to a resource that is no longer configured, and that ran inside a VM or
+    ///     container
     boolean read(NodeConditionBuilder node, ResourceHistory history) {
         if (history.id().isEmpty()) return false;
-        boolean locks = builder.inventoryBuilder.options().shutdownLock();
-        if (history.entries().isEmpty() && !locks) return false;
+        boolean hasShutdownLocks = builder.inventoryBuilder.options().shutdownLock();
+        if (history.entries().isEmpty() && !hasShutdownLocks) return false;
         var found = resolver.resourceOf(history, node);
-        boolean leftBehind = false;
+        boolean isRemovedWithLauncher = false;
         if (found.isEmpty()) {
             if (history.entries().isEmpty()) return false;
             found = Optional.of(new RemovedResources(builder).add(history));
-            leftBehind = history.attribute("container").isPresent();
+            isRemovedWithLauncher = history.attribute("container").isPresent();
         }
         Primitive resource = found.get();
         var activity = builder.of(resource);
-        if (locks) readLock(activity, resource, node.node, history);
+        if (hasShutdownLocks) readLock(activity, resource, node.node, history);
 
         Role before = activity.role;
         if (history.isOnlyAbsence() && isUneventful(resource, node))
@@ -66,10 +69,12 @@ final class HistoryReader {
         activity.health(resource)
                 .read(node.node.name(), history.entries(), builder.inventoryBuilder.cib().root());
         activity.limitNextRole();
+        // The resource's role is the highest that it has on any node.
         if (before.above(activity.role)) activity.role = before;
-        return leftBehind;
+        return isRemovedWithLauncher;
     }
 
+    /// Whether the resource has neither a migration nor a failure on any node, and this node has no fail counts.
     private boolean isUneventful(Primitive resource, NodeConditionBuilder node) {
         return resource.isUnique()
                 && context.status().isUneventful(resource.id())
@@ -87,6 +92,9 @@ final class HistoryReader {
         failureHandling.handle(resource, node, OnFail.IGNORE, -1);
     }
 
+    /// Replays the history with [HistoryReplay], and hands the result to [FailureHandling]. The entries that must not count
+    /// as failures are taken out first: inconclusive results after a change of parameters ([InconclusiveChange]), and a
+    /// failed monitor that is repeated before it counts ([UnconfirmedFailure]).
     private void replay(Primitive resource, NodeConditionBuilder node, ResourceHistory history) {
         var activity = builder.of(resource);
         activity.role = Role.UNKNOWN;
@@ -113,6 +121,7 @@ final class HistoryReader {
         Set<HistoryEntry> rescheduled = new HashSet<>();
         var replay = new HistoryReplay(context, resource, node, rescheduled);
         for (HistoryEntry entry : entries) replay.read(entry);
+        // Until its failure is confirmed, the resource counts as running here.
         if (unconfirmed.isPresent()) replay.raiseToActive();
 
         if (ArrivalMonitor.isDue(entries)) activity.uncheckedOn = Optional.of(node.node);
@@ -178,6 +187,8 @@ final class HistoryReader {
         builder.unconfirmedFailures.removeIf(it -> builder.of(it.node()).unclean);
     }
 
+    /// Reads the shutdown lock, which keeps a resource from starting elsewhere while its node is shut down. After
+    /// `shutdown-lock-limit` the history is deleted instead, which ends the lock.
     private void readLock(
             ActivityBuilder activity, Primitive resource, Node node, ResourceHistory history) {
         long since = LenientParser.integer(history.attribute("shutdown-lock", "0")).orElse(0);
@@ -193,7 +204,7 @@ final class HistoryReader {
     /// Whether a recurring monitor has failed since the last start. If so, pending monitors count as active. A monitor whose
     /// first run fails stays recorded as pending, and the history keeps only the last failure. If two monitors failed like that
     /// and the resource was not recovered, they would otherwise be restarted in turn forever.
-    private boolean hasFailedAtOnce(OperationHistory history) {
+    private boolean hasFailedMonitorSinceStart(OperationHistory history) {
         return builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES)
                 && history.sinceStart().stream()
                         .anyMatch(it ->
@@ -208,7 +219,7 @@ final class HistoryReader {
             if (!entry.interval().isRecurring()
                     || isCancelledByMigration(entry, history)
                     || isFromFormerStay(entry, history)) continue;
-            if (entry.isPending() && !hasFailedAtOnce(history)) continue;
+            if (entry.isPending() && !hasFailedMonitorSinceStart(history)) continue;
             builder.recoveryNeeds.add(
                     new RecoveryNeed.RecurringActive(
                             history.resource(), history.node(), entry.task(), entry.interval()));
@@ -229,8 +240,8 @@ final class HistoryReader {
                         .anyMatch(it -> HistoryOrder.compareAcrossNodes(it.entry(), monitor) > 0);
     }
 
-    /// The controller cancels the monitors before `migrate_to`, but keeps their entries. Pacemaker never notices, because it stops
-    /// a resource whose migration has failed.
+    /// Whether a `migrate_to` has ended the monitor. The controller cancels the monitors before `migrate_to`, but keeps
+    /// their entries. That does not matter under the policy `pacemaker`, which stops a resource whose migration has failed.
     private boolean isCancelledByMigration(HistoryEntry monitor, OperationHistory history) {
         return builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && history.sinceStart().stream()

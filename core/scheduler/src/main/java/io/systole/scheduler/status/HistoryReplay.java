@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Replays the operations of one resource on one node to find its current role and the failures that still count.
+/// Replays the operations of one resource on one node, oldest first, to find its current role and the failures that still
+/// count. [HistoryReader] feeds it the entries, and [FailureHandling] acts on the result.
+///
+/// The basic rules are Pacemaker's. The special entries that [#read] handles first belong to features of `continuity`.
 final class HistoryReplay {
     private final SituationBuilder builder;
     private final RecoveryRequests requests;
@@ -29,6 +32,7 @@ final class HistoryReplay {
     private final NodeConditionBuilder node;
     private final OperationHistories status;
     private final ProbedMigrations migrations;
+    /// Collects the entries of recurring operations that must be scheduled again, although they are recorded as started.
     private final Set<HistoryEntry> rescheduled;
     private OnFail strategy = OnFail.IGNORE;
     private @Nullable HistoryEntry lastFailure;
@@ -81,10 +85,12 @@ final class HistoryReplay {
             if (migrations.cancelsFailures(entry)) forgetFailure();
             return;
         }
+        // A masked probe failed only because the agent or its configuration is missing on the node.
+        // It counts as "not running", and bans the resource from the node.
         boolean masked = OperationResult.isMaskedProbe(entry) && !resource.isBundled();
         var result = OperationResult.of(entry, expired, activity.managed, masked);
         note(entry, result, expired);
-        if (expired && isForgotten(entry, result, masked)) return;
+        if (expired && discardExpired(entry, result, masked)) return;
         if (masked) {
             update(entry, entry.expectedExitCode(), true);
             builder.recordFailure(resource, node, entry, true);
@@ -124,7 +130,8 @@ final class HistoryReplay {
         if (failed) builder.recordFailure(resource, node, entry, false);
     }
 
-    /// Whether an [ArrivalMonitor] found the resource running but failed, and failures are only reported.
+    /// Whether the entry of an [ArrivalMonitor] must not cause a recovery: it is pending, or `on-migration-check-fail` is
+    /// `alert` and the monitor has not found the resource stopped.
     private boolean isOnlyReported(HistoryEntry entry) {
         if (entry.isPending()) return true;
         return entry.exitCode() != ExitCode.NOT_RUNNING
@@ -161,13 +168,18 @@ final class HistoryReplay {
         if (result.denied() && !expired) blockIfUnrecoverable(entry);
     }
 
+    /// Blocks the resource if the agent has refused a stop and the node can't be fenced, because nothing else can end the
+    /// resource.
     private void blockIfUnrecoverable(HistoryEntry entry) {
         if (entry.task().equals(Task.STOP) && !requests.fencing().isPossible(node.node))
             activity.block();
     }
 
-    /// Whether an entry with an expired failure can be ignored entirely.
-    private boolean isForgotten(HistoryEntry entry, OperationResult result, boolean masked) {
+    /// Handles an entry whose failure has expired. An expired masked probe makes the state unknown, so that the node is
+    /// probed again. A recurring operation with an expired failure is scheduled again.
+    ///
+    /// @return whether the entry needs no further evaluation
+    private boolean discardExpired(HistoryEntry entry, OperationResult result, boolean masked) {
         if (masked && entry.exitCode() != entry.expectedExitCode()) {
             if (!activity.role.above(Role.STOPPED)) activity.role = Role.UNKNOWN;
             return true;
@@ -208,6 +220,7 @@ final class HistoryReplay {
         }
     }
 
+    /// Marks the connection to this remote or guest node as failed, because an operation could not reach the node.
     private void failConnection() {
         if (!node.node.isPacemakerRemote()) return;
         node.node
@@ -250,6 +263,8 @@ final class HistoryReplay {
         }
     }
 
+    /// Records an operation in progress. A recurring monitor whose first run failed stays recorded as pending, so a pending
+    /// entry is ignored if the same operation has failed since.
     private void notePending(HistoryEntry entry) {
         if (lastFailure != null
                 && isSameOperation(lastFailure, entry)
@@ -261,6 +276,8 @@ final class HistoryReplay {
             }
             case Task.PROMOTE -> activity.role = Role.PROMOTED;
             case Task.MIGRATE_TO -> {
+                // The source is lost, so the result will never be known. The resource may already
+                // run on the target.
                 if (node.unclean && !node.isBeingEvacuated()) {
                     entry.attribute("migrate_target")
                             .flatMap(builder.inventoryBuilder::node)
@@ -320,6 +337,8 @@ final class HistoryReplay {
                 if (strategy == OnFail.DEMOTE) forgetFailure();
             }
             case Task.MIGRATE_TO -> {
+                // The start that followed the failure may be missing from a rewritten history. The
+                // migration shows that the resource was running again.
                 boolean predatesElection = lastFailure != null && lastFailure.isRewritten();
                 if (predatesElection && migrations.cancelsFailures(entry)) forgetFailure();
                 migrations().readSuccessfulDeparture(entry);
@@ -332,11 +351,13 @@ final class HistoryReplay {
         return new MigrationReader(builder, status, resource, node);
     }
 
+    /// Makes the resource count as running, unless it already does.
     void raiseToActive() {
         if (activity.role.below(Role.STARTED)) activity.role = activity.activeRole();
     }
 
-    /// A success cancels less severe failures before it.
+    /// Cancels the earlier failures after a success. An `on-fail` that is meant to outlast the recovery, such as `stop` or
+    /// `fence`, stays in force.
     private void forgetFailure() {
         boolean forgiven =
                 switch (strategy) {
@@ -349,9 +370,13 @@ final class HistoryReplay {
         activity.requestedRole = Role.UNKNOWN;
     }
 
+    /// Applies a failure that counts.
+    ///
+    /// @param after the role to which `on-fail` limits the resource
     private void fail(HistoryEntry entry, OperationResult result, OnFail onFail, Role after) {
         lastFailure = entry;
         boolean notInstalled = result.exitCode() == ExitCode.NOT_INSTALLED;
+        // An asymmetric cluster is not expected to have each agent on each node.
         if (!notInstalled || builder.inventoryBuilder.options().symmetric())
             builder.recordFailure(resource, node, entry, false);
         strategy = strategy.orMoreSevere(onFail);

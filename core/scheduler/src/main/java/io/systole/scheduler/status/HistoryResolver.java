@@ -61,6 +61,8 @@ final class HistoryResolver {
     /// Returns the resource of this history; empty if it no longer exists.
     Optional<Primitive> resourceOf(ResourceHistory history, NodeConditionBuilder node) {
         String id = history.id();
+        // A history may name an anonymous instance without a number, or with one that no
+        // configured instance has.
         var found =
                 find(id).or(() ->
                         builder.inventoryBuilder
@@ -88,6 +90,7 @@ final class HistoryResolver {
         byHistoryId.computeIfAbsent(id, _ -> new ArrayList<>(1)).add(resource);
     }
 
+    /// Forgets the name that a history has used for this instance.
     void forget(Primitive resource) {
         var activity = builder.of(resource);
         activity.historyId.ifPresent(
@@ -157,7 +160,7 @@ final class HistoryResolver {
     /// Returns empty if the node already runs the resource in another instance; the caller then adds a new instance.
     private Optional<Primitive> choose(Clone clone, String base, NodeConditionBuilder node) {
         Optional<Primitive> candidate = Optional.empty();
-        Optional<Primitive> expected = Optional.empty();
+        Optional<Primitive> reserved = Optional.empty();
         boolean duplicate = false;
         for (Resource instance : clone.children()) {
             var where = whereIs(instance);
@@ -165,7 +168,7 @@ final class HistoryResolver {
                 if (candidate.isPresent() || duplicate || builder.of(instance).blocked) continue;
                 var member = member(instance, base);
                 if (isReservedForMigration(instance)) {
-                    if (expected.isEmpty()) expected = member;
+                    if (reserved.isEmpty()) reserved = member;
                     continue;
                 }
                 candidate = member.filter(it -> !isPendingElsewhere(it, node.node));
@@ -177,7 +180,7 @@ final class HistoryResolver {
             }
         }
         if (duplicate) return Optional.empty();
-        return candidate.isPresent() ? candidate : expected;
+        return candidate.isPresent() ? candidate : reserved;
     }
 
     private boolean isPendingElsewhere(Primitive member, Node node) {
@@ -208,8 +211,9 @@ final class HistoryResolver {
         return Optional.empty();
     }
 
-    /// Whether the chosen instance may take this node's history. An instance that needn't wait for fencing must not be used for a
-    /// lost node, unless `clone-max` equals the number of nodes.
+    /// Whether the chosen instance may take this node's history. An instance that needn't wait for fencing may be started
+    /// elsewhere at once. So, as in Pacemaker, the history of a lost node must not use up such an instance, unless there is
+    /// one for every node (`clone-max`).
     private boolean mayTakePlace(Primitive chosen, Clone clone, NodeConditionBuilder node) {
         if (chosen.options().requires().needsFencing()) return true;
         if (node.isClean() || node.node.isGuest()) return true;

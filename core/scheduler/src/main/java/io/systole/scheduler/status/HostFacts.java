@@ -44,12 +44,12 @@ final class HostFacts {
                             .add(new Report(host, fact));
     }
 
-    private static boolean counts(Primitive vm) {
+    private static boolean canHaveFacts(Primitive vm) {
         return vm.isUnique() && !vm.isRemoved() && vm.agent().isLibvirtOrXen();
     }
 
     private List<Report> about(Primitive vm) {
-        return !reports.isEmpty() && counts(vm)
+        return !reports.isEmpty() && canHaveFacts(vm)
                 ? reports.getOrDefault(vm.id(), List.of())
                 : List.of();
     }
@@ -75,7 +75,8 @@ final class HostFacts {
                     && builder.of(vm).active.equals(List.of(report.host()))
                     && canWait(report.host())) {
                 jobs.put(vm, it.job());
-                // The expiry is no retry, for which a command would wait.
+                // Plan again when the report expires. In `changes()` that instant would count as a
+                // retry, and commands would wait for it.
                 inventory.ruleChanges().at(it.expiry());
             }
     }
@@ -84,37 +85,40 @@ final class HostFacts {
         return Optional.ofNullable(jobs.get(vm));
     }
 
+    /// Returns the hosts that can't run the VM. A host on which the VM runs without a failure is never among them. If the
+    /// operator has used `--force`, only the bans on starts remain.
     UnfitHosts unfit(Primitive vm) {
         if (!builder.inventoryBuilder.policy().has(Behavior.AVOID_UNFIT_HOSTS))
             return UnfitHosts.NONE;
         StartBans bans = startBans(vm);
         if (about(vm).isEmpty() && bans.isEmpty()) return UnfitHosts.NONE;
         var activity = builder.of(vm);
-        List<Node> homes = activity.failed ? List.of() : activity.active;
-        if (homes.stream().anyMatch(it -> isForced(vm, it)))
+        List<Node> currentHosts = activity.failed ? List.of() : activity.active;
+        if (currentHosts.stream().anyMatch(it -> isForced(vm, it)))
             return new UnfitHosts(Map.of(), false, bans);
         var defects = new LinkedHashMap<Node, List<HostFact.Unfit>>();
         for (Report report : about(vm))
             if (report.fact() instanceof HostFact.Unfit it
-                    && !homes.contains(report.host())
-                    && !runsWithout(vm, it, homes))
+                    && !currentHosts.contains(report.host())
+                    && !runsWithout(vm, it, currentHosts))
                 defects.computeIfAbsent(report.host(), _ -> new ArrayList<>()).add(it);
         bans.hosts()
                 .forEach((host, defect) -> {
-                    if (!homes.contains(host)) defects.putIfAbsent(host, List.of(defect));
+                    if (!currentHosts.contains(host)) defects.putIfAbsent(host, List.of(defect));
                 });
         return new UnfitHosts(
                 defects,
-                !defects.isEmpty() && !homes.isEmpty() && homes.stream().allMatch(this::canWait),
+                !defects.isEmpty() && !currentHosts.isEmpty() && currentHosts.stream().allMatch(this::canWait),
                 bans);
     }
 
-    /// Hosts are banned only for a definition that Systole manages. Only such a definition has a current version, and is repaired
-    /// without an operator.
+    /// Returns where the VM must not start, because its definition is missing or outdated, or its state copy is
+    /// unavailable. Single hosts are banned only for a definition that Systole manages. Only such a definition has a
+    /// current version, and is repaired without an operator.
     private StartBans startBans(Primitive vm) {
         Optional<String> disks = vm.meta(OutdatedDisk.ATTRIBUTE);
         boolean isManaged = vm.meta(DefinitionVersion.ATTRIBUTE).isPresent();
-        if ((disks.isEmpty() && !isManaged) || !counts(vm)) return StartBans.NONE;
+        if ((disks.isEmpty() && !isManaged) || !canHaveFacts(vm)) return StartBans.NONE;
         var hosts = new LinkedHashMap<Node, HostFact.Unfit>();
         if (isManaged) {
             for (Report report : about(vm))
@@ -142,9 +146,9 @@ final class HostFacts {
     }
 
     /// Whether the defect has proved harmless: the host on which the VM runs reports the same defect.
-    private boolean runsWithout(Primitive vm, HostFact.Unfit lacking, List<Node> homes) {
+    private boolean runsWithout(Primitive vm, HostFact.Unfit lacking, List<Node> currentHosts) {
         return lacking.defect().mayBeHarmless()
-                && homes.stream().anyMatch(home -> about(vm).contains(new Report(home, lacking)));
+                && currentHosts.stream().anyMatch(home -> about(vm).contains(new Report(home, lacking)));
     }
 
     /// Whether this host has time to keep a VM because of a host fact. It has none while it is evacuated before fencing, or after

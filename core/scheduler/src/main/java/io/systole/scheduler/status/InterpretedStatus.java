@@ -82,11 +82,11 @@ public final class InterpretedStatus implements Situation {
         var status = new OperationHistories(inventoryBuilder.cib().status());
         var counts = new FailureCounts(builder, status);
         var digests = new OperationDigests(inventoryBuilder);
-        var identity =
+        var resolver =
                 new HistoryResolver(
                         builder, new MigrationEndpointFinder(inventoryBuilder.policy(), status));
-        new StatusInterpreter(builder, status, counts, digests, identity).read();
-        return new InterpretedStatus(builder, counts, digests, identity);
+        new StatusInterpreter(builder, status, counts, digests, resolver).read();
+        return new InterpretedStatus(builder, counts, digests, resolver);
     }
 
     private List<NodeCondition> conditions() {

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 /// @param online   positive if its controller is in the process group
 /// @param join     how far it has joined, as written
 /// @param expected its expected state, as written
+/// @param terminate whether the node attribute `terminate` requests its fencing
 record Membership(
         long member,
         long online,
@@ -54,6 +55,7 @@ record Membership(
                 .orElseGet(() -> LenientParser.integer(attribute.get()).orElse(0) > 0);
     }
 
+    /// Reads `in_ccm`. Depending on Pacemaker's release, it is a boolean or the time at which the node joined.
     private static long member(NodeState state, long now) {
         var text = state.attribute("in_ccm");
         if (text.isEmpty()) return -1;
@@ -62,6 +64,7 @@ record Membership(
                 .orElseGet(() -> Math.max(LenientParser.integer(text.get()).orElse(-1), -1));
     }
 
+    /// Reads `crmd`. Depending on Pacemaker's release, it is `online` or `offline`, or a time.
     private static long online(NodeState state) {
         String text = state.attribute("crmd", "offline");
         if (text.equalsIgnoreCase("online")) return 1;
@@ -87,7 +90,7 @@ record Membership(
                 OptionalLong.empty());
     }
 
-    /// The first condition that holds decides.
+    /// Assesses the node by Pacemaker's rules. The first condition that holds decides.
     private Assessment assessWithFencing(ClusterOptions options) {
         if (shuttingDown) return clean(online > 0);
         if (member < 0) {
@@ -103,6 +106,8 @@ record Membership(
             return gone ? clean(false) : fence(FencingReason.OfNode.REQUESTED);
         }
         if (expected.isEmpty() || expected.equals("down")) return assessUnexpected(options);
+        // The node was expected, and has left the membership. This may be a network split, so
+        // `priority-fencing-delay` applies.
         if (member <= 0) {
             return new Assessment(
                     false,

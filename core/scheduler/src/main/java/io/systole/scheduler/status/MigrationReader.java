@@ -62,6 +62,8 @@ final class MigrationReader {
         return builder.inventoryBuilder.node(name).map(builder::of).filter(it -> it.online);
     }
 
+    /// Reads a successful `migrate_to`, the *departure*. Its meaning depends on the *arrival*, the `migrate_from` on the
+    /// target.
     void readSuccessfulDeparture(HistoryEntry departure) {
         var route = routeFromHere(departure);
         if (route.isEmpty()) return;
@@ -70,9 +72,11 @@ final class MigrationReader {
 
         boolean sourceActed = actedSince(source, departure);
         var arrival = arrival(departure, route.get());
+        // A migration that later operations have superseded says nothing about the present.
         if (arrival.isPresent() && sourceActed) return;
         boolean targetIsNewer = hasNewerState(target, Optional.of(departure), arrival);
         if (sourceActed && targetIsNewer) return;
+        // The migration is complete, except for the stop on the source.
         if (arrival.filter(HistoryEntry::succeeded).isPresent()) {
             activity.role = Role.STOPPED;
             activity.leftovers.addFirst(node.node);
@@ -81,9 +85,12 @@ final class MigrationReader {
         activity.role = Role.STARTED;
         var activeTarget = targetIsNewer ? Optional.<NodeConditionBuilder>empty() : online(target);
         if (arrival.filter(it -> !it.isPending()).isPresent()) {
+            // The arrival has failed.
             activeTarget.ifPresentOrElse(
                     it -> recorder.add(resource, it, true), this::giveUpMigrating);
         } else if (online(target).isEmpty() || !status.isUnknownOn(target, name())) {
+            // The arrival has no result yet. An online target without any result is left to its
+            // probe, and does not get here.
             if (activeTarget.isPresent()) {
                 recorder.add(resource, activeTarget.get(), false);
                 if (node.online) {
@@ -102,6 +109,8 @@ final class MigrationReader {
         activity.migratable = false;
     }
 
+    /// Reads a failed `migrate_to`. The resource may run on both ends, unless the target has newer results or has yet to be
+    /// probed.
     void readFailedDeparture(HistoryEntry departure) {
         var route = routeFromHere(departure);
         if (route.isEmpty()) return;
@@ -120,6 +129,8 @@ final class MigrationReader {
         }
     }
 
+    /// Reads a failed `migrate_from`. The resource may run on both ends, unless the source has newer results or has yet to
+    /// be probed.
     void readFailedArrival(HistoryEntry arrival) {
         var route = arrival.route().filter(it -> node.node.name().isSame(it.target().value()));
         if (route.isEmpty()) return;
@@ -150,6 +161,8 @@ final class MigrationReader {
                 .anyMatch(other -> other != entry && HistoryOrder.isNewer(other, entry));
     }
 
+    /// Whether a monitor has found the resource stopped there after this entry. As in Pacemaker, that counts only if the
+    /// node has a single monitor entry.
     private boolean foundStoppedSince(String host, HistoryEntry entry) {
         var monitors =
                 status.entries(host, name()).stream()
@@ -162,6 +175,8 @@ final class MigrationReader {
     }
 
     /// Whether the node has results for the resource that are newer than the migration.
+    /// They are compared with the node's own half of the migration if it has one, because the order of entries is more
+    /// reliable within a node.
     private boolean hasNewerState(
             String host, Optional<HistoryEntry> departure, Optional<HistoryEntry> arrival) {
         var since = arrival.or(() -> departure);

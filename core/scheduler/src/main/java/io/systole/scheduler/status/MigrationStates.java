@@ -36,6 +36,8 @@ import java.util.Optional;
 /// | a stop is due on another node | `Arrived` |
 /// | `migration-attempts` have failed | `GivenUp` |
 /// | `migrate_from` is pending | `ArrivingUnprobed` |
+///
+/// [ProbedMigrations] supplies the evidence. `docs/reference/migrations.md` has the state diagram.
 final class MigrationStates {
     static final MigrationStatus NO_MIGRATION =
             new MigrationStatus(
@@ -71,6 +73,7 @@ final class MigrationStates {
                 state, own.leftovers(), true, own.failedTargets(), own.uncheckedOn());
     }
 
+    /// Derives the resource's status. Also corrects the resource's [ActivityBuilder], such as where it counts as active.
     MigrationStatus of(Primitive resource) {
         MigrationStatus known = fromHistories(resource);
         var stray = strays.find(resource, known).orElse(null);
@@ -100,6 +103,8 @@ final class MigrationStates {
         for (AvoidedTarget target : failedTargets)
             if (!target.isOver()) failures += target.failures();
         boolean isManaged = activity.managed && !activity.active.isEmpty();
+        // A resource that has to stop is stopped wherever it may run. That does not work if the
+        // target's agent can't see the guest, because its stop would leave the guest running.
         boolean mustStop =
                 (activity.requestedRole == Role.STOPPED || resource.isRemoved())
                         && !(doubt.orElse(null) instanceof MigrationState.Unseen);
@@ -140,7 +145,8 @@ final class MigrationStates {
     /// @return the state, if the resource remains in doubt
     private Optional<MigrationState> applyEvidence(Primitive resource) {
         var activity = builder.of(resource);
-        // The migration is finished first. Then the resource is stopped where its probe has failed.
+        // A node with a failed probe needs a stop, but only after a half-finished migration has
+        // ended.
         if (activity.halfDone.isEmpty())
             evidence.failedProbes(resource).forEach(activity.leftovers::addFirst);
         // On a host that is down there is nothing left to stop.
@@ -195,6 +201,7 @@ final class MigrationStates {
                 : state.possibleNodes().stream().anyMatch(this::isClean);
     }
 
+    /// Copies the conclusion about an uncertain migration into the state of its resource.
     private void adopt(ActivityBuilder activity, MigrationConclusion conclusion) {
         if (conclusion.unconfirmed().isPresent()) activity.uncheckedOn = conclusion.unconfirmed();
         if (conclusion.gap() == MigrationConclusion.Gap.ARRIVAL)
@@ -245,7 +252,9 @@ final class MigrationStates {
                 activity.leftovers.addFirst(node);
     }
 
-    /// A shutdown doesn't wait for a migration that keeps failing. The resource is stopped and can then start on any node.
+    /// Whether to stop migrating the resource, because its host shuts down and its migrations keep failing. That is so when
+    /// its attempts are used up, or when there is no time for another before the [ShutdownDeadline]. The resource is then
+    /// stopped, and can start on any node.
     private boolean givesWayToShutdown(
             ActivityBuilder activity, MigrationState state, List<AvoidedTarget> failedTargets) {
         boolean isGivenUp = state instanceof MigrationState.GivenUp;
@@ -267,6 +276,8 @@ final class MigrationStates {
 
     // ---- As recorded.
 
+    /// Returns the state that the histories show by themselves: the last six rows of the table above.
+    ///
     /// @param failures the number of failed migrations to targets that are still avoided
     private MigrationState recorded(Primitive resource, int failures) {
         var activity = builder.of(resource);
@@ -348,6 +359,7 @@ final class MigrationStates {
         return Optional.empty();
     }
 
+    /// Whether a recorded migration of the resource has one of these nodes as its source or target.
     private boolean involves(String name, List<Node> nodes) {
         return status.migrations(name).stream()
                 .anyMatch(it ->

@@ -23,6 +23,7 @@ record OperationResult(
 
     /// @param expired whether a failure no longer counts
     /// @param managed whether the cluster may act on the resource
+    /// @param masked  whether the entry is to be read as a [masked probe][#isMaskedProbe]
     static OperationResult of(
             HistoryEntry entry, boolean expired, boolean managed, boolean masked) {
         var status =
@@ -68,6 +69,8 @@ record OperationResult(
         };
     }
 
+    /// Interprets the exit code of an operation that has run, as Pacemaker does. A probe may find any role without failing,
+    /// and an unmanaged resource may be found stopped.
     private OperationResult evaluated(HistoryEntry entry, boolean expired, boolean managed) {
         int expected = entry.expectedExitCode();
         boolean asExpected = exitCode == expected;

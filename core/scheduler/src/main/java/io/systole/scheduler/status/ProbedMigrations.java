@@ -81,6 +81,8 @@ final class ProbedMigrations {
                 : Optional.empty();
     }
 
+    /// Identifies the resource in the histories. An anonymous clone instance has no name of its own there, so it is
+    /// identified by its node, and by the other end of its migration.
     private MigratedResource subject(Primitive resource, Node node) {
         if (resource.isUnique())
             return resource.isRemoved()
@@ -94,7 +96,8 @@ final class ProbedMigrations {
                 .orElseGet(() -> MigratedResource.instanceOn(host, name));
     }
 
-    /// An explicit `on-fail` for migrations takes precedence once a migration has failed.
+    /// Whether the rules of this class apply to the resource. Once a migration has failed, an explicit `on-fail` for
+    /// migrations takes precedence over them.
     private boolean appliesTo(Primitive resource) {
         return isEnabled && applies.computeIfAbsent(resource, this::isLeftToPolicy);
     }
@@ -182,6 +185,8 @@ final class ProbedMigrations {
                             && activity.role == Role.STOPPED;
             if (isIgnored || found == OnFail.BLOCK || !isOnlyFailedProbe(resource, node.node))
                 return found;
+            // The resource runs elsewhere. It gets a stop here, but is not restarted for being
+            // active twice.
             failedProbes.computeIfAbsent(resource, _ -> new ArrayList<>()).add(node.node);
             return markAsStopped(activity, found);
         }
@@ -229,7 +234,8 @@ final class ProbedMigrations {
                                         .isPresent());
     }
 
-    /// Failures on this node no longer concern the resource, but they may still require fencing.
+    /// Records the resource as stopped on this node, and returns what remains of its `on-fail`. Failures on this node no
+    /// longer concern the resource, but they may still require fencing.
     private static OnFail markAsStopped(ActivityBuilder activity, OnFail found) {
         activity.role = Role.STOPPED;
         return found == OnFail.FENCE ? found : OnFail.IGNORE;

@@ -15,6 +15,9 @@ final class RemoteNodeConditions {
         this.builder = builder;
     }
 
+    /// Decides whether the node is online, by Pacemaker's rules: its connection must be started, and neither the connection
+    /// nor the node's VM or container may have failed or stopped. A guest node whose VM has failed, or whose host is lost,
+    /// needs a reset, which is its form of fencing.
     void judge(NodeConditionBuilder node) {
         if (node.node.connection().isEmpty()) {
             node.online = false;
@@ -47,6 +50,7 @@ final class RemoteNodeConditions {
         return !host.online && host.unclean;
     }
 
+    /// Reads the node's state and transient attributes. A node whose connection is unmanaged counts as in maintenance.
     void readAttributes(NodeConditionBuilder node, NodeState state) {
         node.recordedMaintenance =
                 LenientParser.atLeast(state.attribute("node_in_maintenance").orElse("0"), 0) != 0;
@@ -63,6 +67,7 @@ final class RemoteNodeConditions {
         if (StatusInterpreter.isTrue(node.node, "maintenance") || unmanaged)
             node.maintenance = true;
 
+        // As in Pacemaker, a remote node may opt out of probes only if fencing is enabled.
         boolean noDiscovery =
                 node.node
                         .attribute("resource-discovery-enabled")

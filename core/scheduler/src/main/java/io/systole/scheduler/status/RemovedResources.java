@@ -18,6 +18,8 @@ final class RemovedResources {
         var resource = builder.inventoryBuilder.addRemoved(history);
         var activity = builder.of(resource);
         activity.removedWithLauncher = history.attribute("container").isPresent();
+        // The node of a removed connection is shut down. Until its state has been read it is
+        // unclean, like any node under `startup-fencing`.
         resource.remoteNode()
                 .map(builder::of)
                 .ifPresent(node -> {

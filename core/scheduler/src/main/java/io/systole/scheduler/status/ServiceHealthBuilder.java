@@ -53,6 +53,9 @@ final class ServiceHealthBuilder {
         serviceWait = Optional.of(wait);
     }
 
+    /// Returns the health with the later of two failures: the one in the meta-attribute, and the one in the histories. A
+    /// later start or passed check cancels the failure, except under `service-check`, whose script maintains the
+    /// meta-attribute itself.
     ServiceHealth build() {
         Optional<FailedCheck> noted =
                 resource.meta(FailedCheck.ATTRIBUTE)
@@ -65,7 +68,8 @@ final class ServiceHealthBuilder {
                         .filter(it ->
                                 resource.meta(ServiceHealth.CHECK).isPresent()
                                         || it.at().getEpochSecond() >= lastGood);
-        // The instances of a clone share their meta-attributes.
+        // The meta-attribute is stale if it differs from the result. It is never updated for a
+        // clone instance, because all instances share it.
         return new ServiceHealth(
                 failure,
                 resource.id().equals(resource.baseId()) && !failure.equals(noted),

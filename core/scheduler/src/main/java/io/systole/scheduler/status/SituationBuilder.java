@@ -80,7 +80,7 @@ final class SituationBuilder {
         failedOperations.add(new FailedOperation(resource, node.node, entry, masked));
     }
 
-    /// See {@link Situation#currentNode(Resource)}.
+    /// Returns the node on which the resource counts as running. During a half-finished migration that is the source.
     Optional<Node> currentNode(Resource resource) {
         var builder = of(resource);
         var source = builder.halfDone.map(MigrationAttempt::source);
@@ -88,7 +88,8 @@ final class SituationBuilder {
         return currentNodeIgnoringMigration(resource);
     }
 
-    /// Ignores a half-finished migration.
+    /// Returns the first node on which the resource is active. If the resource doesn't require fencing, a node that is
+    /// online and clean is preferred.
     Optional<Node> currentNodeIgnoringMigration(Resource resource) {
         var builder = of(resource);
         if (!resource.options().requires().needsFencing()) {

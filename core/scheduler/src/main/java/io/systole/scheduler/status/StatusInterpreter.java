@@ -67,6 +67,8 @@ final class StatusInterpreter {
         for (NodeState state : inventoryBuilder.cib().status().nodes()) readState(state);
         for (Resource resource : inventoryBuilder.topLevel())
             resource.forEachPrimitive(it -> migrations.fenceVanishedEnds(it, fencing));
+        // A history may show that a connection is up, which makes the history of its node readable
+        // in the next pass.
         while (readHistories(false)) {}
         readHistories(true);
         for (Primitive container : containersToStop) {
@@ -90,6 +92,7 @@ final class StatusInterpreter {
                 resource.forEachPrimitive(this::readServiceWait);
     }
 
+    /// Notes whether the VM's first service check after its start is still running, so that its dependants wait.
     private void readServiceWait(Primitive vm) {
         var activity = builder.of(vm);
         if (vm.meta(ServiceHealth.CHECK).isEmpty() || activity.failed) return;
@@ -102,14 +105,15 @@ final class StatusInterpreter {
                         });
     }
 
-    /// A node without any state may run anything, unless `startup-fencing` is disabled.
+    /// Marks the node as unclean until its state has been read, because a node without a state may run anything
+    /// (`startup-fencing`). Guest nodes are exempt: the history of their VM or container shows whether they are up.
     private void assumeUnclean(Node node) {
-        boolean reachable =
+        boolean isClusterOrRemoteNode =
                 node.isClusterNode()
                         || node.connection().filter(it -> it.launcher().isEmpty()).isPresent();
         var options = inventoryBuilder.options();
         builder.of(node).unclean =
-                reachable && options.fencingEnabled() && options.startupFencing();
+                isClusterOrRemoteNode && options.fencingEnabled() && options.startupFencing();
     }
 
     private Optional<Node> nodeOf(NodeState state) {
@@ -163,9 +167,12 @@ final class StatusInterpreter {
         if (!node.online || node.shuttingDown) node.recordScore = Score.MINUS_INFINITY;
     }
 
-    /// @param all also read nodes whose hosts were never found to be up
+    /// Reads the histories of the nodes that have not been read yet, and need not wait.
+    ///
+    /// @param isLastPass whether to read the nodes that still wait, too. Without fencing their histories are ignored, as in
+    ///     Pacemaker, except for a guest node that is only disconnected
     /// @return whether anything was read
-    private boolean readHistories(boolean all) {
+    private boolean readHistories(boolean isLastPass) {
         boolean any = false;
         for (NodeState state : inventoryBuilder.cib().status().nodes()) {
             if (state.id().isEmpty() || state.name().isEmpty()) continue;
@@ -174,7 +181,7 @@ final class StatusInterpreter {
             var node = builder.of(found.get());
             if (node.historyRead) continue;
             boolean regardless =
-                    all
+                    isLastPass
                             && (inventoryBuilder.options().fencingEnabled()
                                     || guests.isAlive(node.node));
             if (!regardless && mustWait(node)) continue;
@@ -184,6 +191,8 @@ final class StatusInterpreter {
         return any;
     }
 
+    /// Whether the node's history can't be read yet, because the node is not known to be up. With `shutdown-lock` the
+    /// history of an offline node is needed for its locks.
     private boolean mustWait(NodeConditionBuilder node) {
         var options = inventoryBuilder.options();
         return switch (node.node.kind()) {
@@ -208,10 +217,10 @@ final class StatusInterpreter {
             remoteNodes.readAttributes(node, state);
         }
         node.historyRead = true;
-        boolean leftBehind = false;
+        boolean hasRemovedWithLauncher = false;
         for (ResourceHistory history : state.resources()) {
-            leftBehind |= histories.read(node, history);
+            hasRemovedWithLauncher |= histories.read(node, history);
         }
-        if (leftBehind) resolver.findLaunchers(state);
+        if (hasRemovedWithLauncher) resolver.findLaunchers(state);
     }
 }

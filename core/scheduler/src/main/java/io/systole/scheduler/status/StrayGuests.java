@@ -14,13 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds stray guests: compares the histories of a VM with the hypervisors' reports, and corrects where the VM counts as running.
+/// Finds stray guests: compares the histories of a VM with the hypervisors' reports, and corrects where the VM counts as
+/// running. [MigrationStates] turns a finding into the state `Stray`, in which the VM is neither started, stopped nor
+/// moved.
+///
+/// A report is *hidden* if the agent on that host can't find the guest, for example because the definition is missing. A
+/// probe there would prove nothing.
 record StrayGuests(SituationBuilder builder, OperationHistories status, HostFacts facts) {
 
     /// @param host where the VM counts as running
     record Finding(Node host, List<RunningReport> reports, List<Node> toProbe) {}
 
-    /// Returns empty if the histories explain all reports, or will do so when a migration or its probes have ended.
+    /// Looks for a stray guest of the VM and, if there is one, records the VM as running on the finding's host. That is the
+    /// host on which the histories show it healthy, or else the reporting host. Returns empty if the histories explain all
+    /// reports, or will do so when a migration or its probes have ended.
     Optional<Finding> find(Primitive vm, MigrationStatus known) {
         List<RunningReport> reports = facts.running(vm);
         var activity = builder.of(vm);
@@ -28,6 +35,7 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
                 || !builder.inventoryBuilder.policy().has(Behavior.RESPECT_STRAY_GUESTS)
                 || !activity.managed
                 || resolvesItself(known)) return Optional.empty();
+        // In the state `Unseen` the VM's host is only assumed, so it explains no report.
         List<Node> recorded =
                 known.state() instanceof MigrationState.Unseen ? List.of() : activity.active;
         var unexplained = reports.stream().filter(it -> !isExplained(vm, it, recorded)).toList();
@@ -38,6 +46,8 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
                         .filter(it -> !activity.failed && !builder.of(it).isLost())
                         .filter(it -> unexplained.stream().noneMatch(report -> report.host() == it))
                         .findFirst();
+        // Keeping the VM as it is must not hold up an evacuation, or a shutdown beyond its
+        // deadline.
         if (home.isPresent()
                 && !Stream.concat(home.stream(), reports.stream().map(RunningReport::host))
                         .allMatch(facts::canWait)) return Optional.empty();
@@ -70,6 +80,8 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
         return !entries.isEmpty() && entries.getLast().isProbe();
     }
 
+    /// Whether a migration is under way, or probes will end the doubt. They won't in the state `Unseen`, where the target's
+    /// agent can't look for the guest.
     private static boolean resolvesItself(MigrationStatus known) {
         return known.state().isInDoubt()
                 ? !(known.state() instanceof MigrationState.Unseen)

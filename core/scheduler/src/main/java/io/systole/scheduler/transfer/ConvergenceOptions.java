@@ -23,7 +23,9 @@ public record ConvergenceOptions(boolean throttles, Duration maxPause) {
             Policy policy, Primitive vm, Map<String, String> parameters) {
         if (!policy.has(Behavior.CONVERGE_BUSY_GUESTS) || !isQemu(vm, parameters))
             return new ConvergenceOptions(false, Duration.ZERO);
-        // After its --timeout virsh pauses the guest, which then arrives.
+        // The administrator may have set the pause already: by `migration_downtime`, or by
+        // `--timeout`, after which virsh pauses the guest until it has arrived. Post-copy converges
+        // without a longer pause.
         boolean hasOwnPause =
                 LenientParser.atLeast(parameters.getOrDefault("migration_downtime", "0"), 0) > 0
                         || parameters.getOrDefault("migrate_options", "").contains("--timeout");

@@ -44,6 +44,8 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
             Optional<HistoryEntry> start = lastStart(name);
             long started = start.map(HistoryEntry::lastChange).orElse(0L);
             boolean wasRestarted = started >= last && isPostCopy(resource);
+            // A start after the failure ends the backoff, except under post-copy. There the backoff
+            // begins when that start has ended.
             if (started > last && !wasRestarted) continue;
             long since = wasRestarted ? start.orElseThrow().end() : last;
             Optional<RecordedMigration> latest =
@@ -51,6 +53,7 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                             .filter(RecordedMigration::hasFailed)
                             .max(Comparator.comparingLong(it -> it.entry().end()));
             boolean wasAborted = latest.filter(it -> it.entry().wasAborted()).isPresent();
+            // The number in a step includes its own attempt, which does not count if it was aborted.
             int failures =
                     wasAborted
                             ? notedFailures(latest.get().entry()) - 1
@@ -88,6 +91,7 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                 == TransferMode.POST_COPY;
     }
 
+    /// Returns `migration-backoff`, doubled for each failure after the first, up to `migration-backoff-max`.
     private static Duration backOff(MigrationOptions options, int failures) {
         Duration backOff = options.backOff();
         for (int i = 1; i < failures && backOff.compareTo(options.longestBackOff()) < 0; i++)

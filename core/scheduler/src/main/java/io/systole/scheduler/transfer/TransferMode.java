@@ -26,6 +26,7 @@ public enum TransferMode {
                 : UNINTERRUPTIBLE;
     }
 
+    /// Whether the migration may continue after the agent has been killed at its timeout.
     public boolean outlivesAgent() {
         return this != MANAGED;
     }

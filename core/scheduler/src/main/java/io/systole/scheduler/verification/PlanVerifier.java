@@ -19,6 +19,10 @@ import java.util.Optional;
 /// 2. Nothing starts or arrives before what it needs is ready.
 /// 3. Nothing is active twice.
 /// 4. No VM is started from an outdated definition.
+///
+/// A [Copy] is one resource on one node. In the methods below, `user` is a copy of the dependant, `need` one of its
+/// [Requirement]s, and `used` are all copies of the resources that could meet it. A copy's `up` step is its start and its
+/// `down` step its stop; with the argument `true` they are its promotion and demotion.
 public final class PlanVerifier {
     private final Situation situation;
     private final Constraints constraints;
@@ -63,8 +67,7 @@ public final class PlanVerifier {
         return List.copyOf(verifier.violations);
     }
 
-    /// Reports the steps that stop or demote a copy while `user` still needs it. A [Copy] is one resource on one node: `user` is
-    /// the dependant, and `used` are the copies of its dependency.
+    /// Reports the steps that stop or demote a copy while `user` still needs it.
     private void verifyDependencyKept(Copy user, Requirement need, List<Copy> used) {
         if (!user.isUp(need.whenPromoted()) || !mayKeepRunning(user)) return;
         for (Copy copy : used) {
@@ -106,6 +109,7 @@ public final class PlanVerifier {
         return lacksQuorum || constraints.lacksTicket(copy.resource);
     }
 
+    /// Whether the copy has a future to protect: its node will not be fenced, or it migrates away before the fencing.
     private boolean mayKeepRunning(Copy user) {
         var node = situation.of(user.node);
 
@@ -129,6 +133,7 @@ public final class PlanVerifier {
             Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
         Optional<Step> end = user.down(need.whenPromoted());
         if (order.precedes(end, down)) return false;
+        // The user is still on the same node when the step runs.
         boolean sharesNode = copy.node == user.node && !order.precedes(user.departure(), down);
         boolean isForced =
                 isForRecovery(down)
@@ -136,6 +141,7 @@ public final class PlanVerifier {
                                 && (!sharesNode || isUntouchable(user)));
         if ((isForced || situation.of(user.node).shuttingDown()) && isUntouchable(user))
             return false;
+        // The step is avoidable if nothing forces it, and the plan does not stop the user anyway.
         boolean isAvoidable = end.isEmpty() && !isForced;
         return switch (need.kind()) {
             case TO_START -> false;
@@ -179,6 +185,7 @@ public final class PlanVerifier {
                 || copy.up(need.promoted()).filter(up -> order.precedes(down, up)).isPresent();
     }
 
+    /// Reports a start or promotion that may come before its dependency is ready.
     private void verifyStartIsReady(Copy user, Requirement need, List<Copy> used) {
         var start = user.up(need.whenPromoted());
         // A start that is under way is only repeated.

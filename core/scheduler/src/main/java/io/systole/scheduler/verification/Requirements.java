@@ -104,6 +104,7 @@ final class Requirements {
                             then);
             }
             case Ordering.AtLeast(var id, _, var minimum, var firsts, var thens, var force) -> {
+                // A group is up when its last member is.
                 var anyOf =
                         firsts.stream()
                                 .flatMap(it -> members(it).reversed().stream().limit(1))
@@ -147,6 +148,8 @@ final class Requirements {
         }
     }
 
+    /// Reads a colocation. Only a configured, mandatory colocation on the same node is a requirement. With `on-move=keep`
+    /// the dependant keeps running while its primary moves, so there is none, unless the primary is a clone.
     private void read(Colocation rule) {
         if (!rule.explicit() || !rule.score().isInfinity() || !rule.attribute().equals("#uname"))
             return;
@@ -191,6 +194,8 @@ final class Requirements {
         return event.task().equals(Task.PROMOTE);
     }
 
+    /// Returns the ids of the primitives that the event starts or promotes. Orderings of stops and demotions are no
+    /// requirements.
     private static List<String> members(Event event) {
         boolean comesUp = promotes(event) || event.task().equals(Task.START);
         return comesUp ? members(event.resource(), promotes(event)) : List.of();

@@ -38,6 +38,7 @@ final class ResourceCopies {
             this.role = role;
         }
 
+        /// Whether the copy runs before the transition or, if `promoted`, is promoted.
         boolean isUp(boolean promoted) {
             return promoted ? role == Role.PROMOTED : role != Role.STOPPED;
         }

@@ -109,6 +109,7 @@ final class StepRemoval {
         return step.isFencing() && !step.isUnfencing();
     }
 
+    /// Whether the step recovers a failed resource, or starts or promotes the replacement for a lost one.
     private boolean recovers(Step step) {
         if (!changesRole(step)) return false;
         var resource = copies.resourceOf(step);
@@ -118,6 +119,7 @@ final class StepRemoval {
         return situation.of(resource.get()).failed() || (comesUp && replacesLoss(resource.get()));
     }
 
+    /// Whether the resource is down after a failure, or one of its copies has failed or is on a node that must be fenced.
     private boolean replacesLoss(Primitive resource) {
         boolean wasStoppedAfterFailure =
                 !situation.of(resource).isActive()
