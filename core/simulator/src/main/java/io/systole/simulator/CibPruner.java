@@ -27,7 +27,8 @@ public final class CibPruner {
         return CibReader.fromTree(root, cib.pacemaker());
     }
 
-    /// Returns the ids of the resources that are not cloned and have not migrated on any node.
+    /// Returns the ids of the resources that are not cloned and have not migrated on any node. After a migration, a probe
+    /// that found nothing is evidence of where the resource runs.
     private static Set<String> removable(Element root) {
         var removable = new HashSet<String>();
         root.child("configuration")
@@ -91,6 +92,7 @@ public final class CibPruner {
         return element;
     }
 
+    /// Whether the history has only a probe that completed (`op-status` 0) with "not running" (`rc-code` 7).
     private static boolean isAbsent(Element history) {
         List<Element> entries = history.children();
         return entries.size() == 1

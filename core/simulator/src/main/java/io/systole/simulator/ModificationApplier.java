@@ -48,6 +48,7 @@ final class ModificationApplier {
             }
             case Modification.NodeDown(var node) -> document.setOnline(node, false);
             case Modification.NodeFail(var node) when document.isRemote(node) -> loseRemote(node);
+            // A lost node is one that is still expected, but has left the membership.
             case Modification.NodeFail(var node) ->
                     document.setOnline(node, true).set("in_ccm", "false");
             case Modification.Ticket(var ticket, var event) -> change(ticket, event);
@@ -111,6 +112,7 @@ final class ModificationApplier {
             return;
         }
         var node = document.node(specification.node(), Optional.empty());
+        // A probe that does not find the resource is no failure.
         boolean absent =
                 specification.exitCode() == ExitCode.NOT_RUNNING && operation.intervalMillis() == 0;
         if (specification.exitCode() != ExitCode.OK && !absent) {

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 /// Edits one `node_state` of a CIB as Pacemaker does: its membership, histories and transient attributes. Simulations and the
 /// simulated cluster record their results with it.
 public final class NodeStateEditor {
+    /// The placeholder for the controller's UUID in the transition keys of simulated results.
     private static final String NO_TRANSITION = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
     private final String node;
@@ -183,6 +184,7 @@ public final class NodeStateEditor {
             long known = LenientParser.integer(entry.attribute("call-id").orElse("0")).orElse(0);
             call = Math.max(call, known + 1);
         }
+        // Without a note the call id serves as the step number. A note is added to step number 1.
         long step = note == 0 ? call : note + 1;
         var transition = new TransitionKey(step, -1, expected, NO_TRANSITION);
         for (Element entry : operation.entries(node, transition, call, result))

@@ -18,7 +18,8 @@ record OperationSpec(OperationKey operation, String node, int exitCode) {
                 new OperationSpec(key.get(), text.substring(at + 1, equals), exitCode.getAsInt()));
     }
 
-    /// Counts how many of operation key, node and exit code the text has.
+    /// Counts how many of operation key, node and exit code the text has, from the left. The warning about an invalid text
+    /// names this number, as that of `crm_simulate` does.
     static int fields(String text) {
         int at = text.indexOf('@');
         if (at < 0) return text.isEmpty() ? 0 : 1;

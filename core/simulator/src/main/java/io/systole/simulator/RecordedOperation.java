@@ -49,6 +49,7 @@ public record RecordedOperation(
         return operation.with("op-digest", Optional.of(step.parameterDigest()));
     }
 
+    /// Returns this operation, to be recorded in an entry of its own with the id `RESOURCE_NAME_0`.
     RecordedOperation inEntry(String name) {
         return new RecordedOperation(key, agent, Optional.of(id(name)), extra);
     }
@@ -70,6 +71,7 @@ public record RecordedOperation(
             String node, TransitionKey transition, long call, AgentResult result) {
         boolean isPending = result.status() == ExecutionStatus.PENDING;
         var attributes = new LinkedHashMap<String, String>();
+        // The id is set below. This only makes it the first attribute.
         attributes.put("id", "");
         attributes.put("operation_key", key.toString());
         attributes.put("operation", key.task().toString());

@@ -144,6 +144,7 @@ final class SimulatedRun {
                                     + " failed with rc="
                                     + forced.exitCode()));
             var failed = new OperationKey(forced.name(), step.operation(), step.intervalMillis());
+            // The repetition of a failed monitor is not counted as another failure.
             if (!step.isMonitorRetry()) node.countFailure(failed, isFatal(step), now, this::log);
         });
         var recorded = RecordedOperation.of(step);
@@ -195,6 +196,8 @@ final class SimulatedRun {
         return Optional.empty();
     }
 
+    /// Whether a failure of the step sets the fail count to INFINITY: that of a stop, or of a start under
+    /// `start-failure-is-fatal`.
     private boolean isFatal(Step step) {
         return switch (step.operation()) {
             case Task.STOP -> true;

@@ -25,7 +25,7 @@ public final class TransitionForecast implements Iterable<Schedule> {
 
     /// Returns the plans up to the first one that has nothing to do, or up to the limit.
     public Stream<Schedule> plans() {
-        return IntStream.iterate(0, this::reaches, index -> index + 1).mapToObj(plans::get);
+        return IntStream.iterate(0, this::extendTo, index -> index + 1).mapToObj(plans::get);
     }
 
     @Override
@@ -38,7 +38,10 @@ public final class TransitionForecast implements Iterable<Schedule> {
         return plans().toList().getLast();
     }
 
-    private boolean reaches(int index) {
+    /// Computes the plan with this index if it is the next one and the cluster is still busy.
+    ///
+    /// @return whether there is a plan with this index
+    private boolean extendTo(int index) {
         Schedule latest = plans.getLast();
         if (index == plans.size() && index <= MAX_TRANSITIONS && latest.graph().hasWork())
             plans.add(latest.input().with(Simulation.after(latest)).schedule());

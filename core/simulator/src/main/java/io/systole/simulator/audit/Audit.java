@@ -153,6 +153,10 @@ public record Audit(
     private record Origin(HostScenario event, String root, Effect effect) {}
 
     /// The effect of one simulated event on one resource.
+    ///
+    /// @param root the resource at which the interruption begins
+    /// @param rules the constraints through which it spreads
+    /// @param goal what a fix must achieve for this resource
     private record Harm(
             EventImpact trial,
             String resource,
@@ -178,6 +182,8 @@ public record Audit(
                                 impact.event(),
                                 groups.getOrDefault(root, root),
                                 isDown ? Effect.DOWN : Effect.RESTART);
+                // A clone instance has no identity across plans, so its goal names the node
+                // instead.
                 Goal goal =
                         isDown && name.equals(it.resource())
                                 ? new Goal.Runs(name, 1)
@@ -197,7 +203,8 @@ public record Audit(
                                         it.because(),
                                         List.of(),
                                         new Goal.Promoted(it.resource())));
-            // The instances of a clone stay only for the VMs that need them.
+            // All resources that stay on a host form one finding, named after the first. Clone
+            // instances come last, because they stay only for the VMs that need them.
             var stays =
                     impact.stays().stream()
                             .sorted(
@@ -287,6 +294,8 @@ public record Audit(
             return left.isEmpty() ? finding.cause() : Cause.inBrief(left);
         }
 
+        /// Removes the causes that only restate the event: the host's state, the wait for fencing, and the host's promotion
+        /// score.
         private static List<Cause> withoutEvent(List<Cause> causes, NodeName host) {
             return causes.stream()
                     .filter(it ->

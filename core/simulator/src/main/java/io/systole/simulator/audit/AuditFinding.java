@@ -50,9 +50,9 @@ public record AuditFinding(
         resources = List.copyOf(resources);
     }
 
-    AuditFinding with(String found, Optional<Tried> tried) {
+    AuditFinding with(String newCause, Optional<Tried> tried) {
         return new AuditFinding(
-                event, root, because, found, rules, hosts, resources, effect, tried);
+                event, root, because, newCause, rules, hosts, resources, effect, tried);
     }
 
     /// A remedy, and its effect in a simulation.

@@ -36,7 +36,8 @@ final class EventSimulator {
     private final Map<Policy, Baseline> baseline = new HashMap<>();
 
     private record Baseline(Observation state, List<Outcome> outcomes, List<String> promoted) {
-        /// Returns the outages that the event on this host causes.
+        /// Returns the outages that the event on this host causes: those of resources that are not interrupted without the
+        /// event, too. A healthy resource that runs only on this host always counts.
         List<Outage> additional(List<Outage> outages, NodeName host) {
             var known =
                     outcomes.stream()

@@ -65,6 +65,8 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
         return new ImpactReport(List.copyOf(all), impact.stays(), impact.doubts());
     }
 
+    /// Returns the outages of the first plan by resource, with those of the resources on the lost host that the plan does
+    /// not touch.
     private static Map<String, Outage> firstOutages(
             NodeName host, Schedule plan, Observation before) {
         var outages = new LinkedHashMap<String, Outage>();
@@ -147,7 +149,7 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
         return !InstanceName.base(resource).equals(resource);
     }
 
-    /// Returns the resources that are displaced by resources of higher priority, and the resources that stop with them.
+    /// Returns the resources that are stopped to make way for more important ones, and the resources that stop with them.
     public List<String> displaced() {
         var roots =
                 outages.stream()

@@ -25,10 +25,13 @@ record UnexpectedOutages(NodeName host, HostScenario event, Explanation plan) {
                 .toList();
     }
 
+    /// Whether the outage is more than the event implies. On another host every outage is unexpected. On this host it is
+    /// unexpected if the resource stays down, if a drain restarts a resource that could migrate live, or if the host's
+    /// return causes it.
     private boolean isUnexpected(Outage outage) {
         if (host.isSame(outage.resource())) return false; // The connection to the remote node.
         if (!plan.host(outage.from()).equals(host)) return true;
-        // The other instances or replicas keep running.
+        // A clone instance or a spare replica may stay down, because the others keep running.
         if (outage.to().isEmpty())
             return !outage.resource().contains(":") && !plan.isSpareReplica(outage.resource());
         return switch (event) {
@@ -39,6 +42,7 @@ record UnexpectedOutages(NodeName host, HostScenario event, Explanation plan) {
         };
     }
 
+    /// Whether the resource is the connection to a guest node, which is closed and reopened when the node's VM migrates.
     private boolean isGuestConnection(Outage outage) {
         var node = new NodeName(outage.resource());
         return !plan.host(node).equals(node);

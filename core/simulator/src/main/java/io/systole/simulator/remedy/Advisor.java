@@ -45,9 +45,10 @@ public final class Advisor {
     private final RemedyFilter filter;
     private final int budget;
 
-    /// The nodes that run resources before the plan.
+    /// The nodes that run resources before the plan. A fix for an outage must work with their drain or loss, not undo it.
     private final Set<NodeName> occupied;
 
+    /// The results of earlier searches, by goal and given nodes.
     private final Map<List<Object>, Optional<Fix>> known = new HashMap<>();
 
     private Advisor(RemedySimulator simulator, RemedyFilter filter) {
@@ -136,6 +137,7 @@ public final class Advisor {
                 .toList();
     }
 
+    /// Returns a key that is equal for held resources whose reasons are of the same types.
     private String kind(HeldResource held) {
         var reasons =
                 plan.why(held.resource()).stream()
@@ -239,16 +241,20 @@ public final class Advisor {
         var reasons = why.causes().stream().map(Cause::reason).toList();
         if (reasons.stream().anyMatch(Reason::isInDoubt)) return Optional.empty();
         boolean isRemoved = reasons.stream().anyMatch(Reason.Removed.class::isInstance);
+        // It should be stopped, but keeps running.
         if (!it.after().isEmpty()
                 && (isRemoved || reasons.stream().anyMatch(Reason.Disabled.class::isInstance)))
             return Optional.of(new Goal.Stopped(name));
         if (isRemoved) return Optional.empty();
+        // It runs, but some node lacks a declared capacity.
         if (it.healthy()
                 && it.before().stream().noneMatch(plan::isDrained)
                 && Cause.reasons(why.causes()).stream()
                         .anyMatch(Reason.NoCapacity.class::isInstance))
             return Optional.of(new Goal.AsPreferred(name));
         var all = plan.outcomes(name);
+        // It stays on a node that it should leave: the node is drained, its move is stuck, or it is
+        // held.
         for (NodeName node : it.before())
             if (it.after().contains(node)
                     && (plan.isDrained(node)
@@ -265,6 +271,9 @@ public final class Advisor {
             return Optional.of(new Goal.Promoted(name));
         if (reasons.stream().anyMatch(Reason.MerePreference.class::isInstance))
             return Optional.of(new Goal.AsPreferred(name));
+        // An interruption can't be avoided if the resource has failed or its node is lost. Under
+        // `continuity` a monitor that has only timed out is an exception, because it can be
+        // repeated.
         boolean isDown =
                 reasons.stream()
                         .anyMatch(reason ->

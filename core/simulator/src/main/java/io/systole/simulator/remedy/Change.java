@@ -38,6 +38,7 @@ public sealed interface Change {
         };
     }
 
+    /// Sets a meta-attribute of a resource.
     record Meta(String resource, String name, String value) implements Change {}
 
     record Parameter(String resource, String name, String value) implements Change {}
@@ -70,6 +71,7 @@ public sealed interface Change {
     /// Clears failures. A resource whose last operation has failed is assumed to be stopped.
     record CleanUp(String resource, List<NodeName> nodes) implements Change {}
 
+    /// Sets a node attribute.
     record Attribute(NodeName node, String name, String value) implements Change {}
 
     record Capacity(NodeName node, String name, long amount) implements Change {}
@@ -77,10 +79,12 @@ public sealed interface Change {
     /// Gives the nodes unlimited capacity, in place of values that only the administrator knows.
     record AmpleCapacity(List<NodeName> nodes, List<String> names) implements Change {}
 
+    /// Adds a placeholder for a fence device that the administrator has yet to configure.
     record FenceDevice() implements Change {
         static final String ID = "new-fence-device";
     }
 
+    /// Applies simulated events, such as the return of a node.
     record Events(List<Modification> events) implements Change {}
 
     /// Advances the time of the simulation.

@@ -129,11 +129,13 @@ final class ChangeApplier {
                                                     "stonith",
                                                     "type",
                                                     "fence_ipmilan")));
+            // These are no edits of the tree. `RemedySimulator` applies them.
             case Change.Events _, Change.Later _, Change.Continuity _ -> root;
         };
     }
 
-    /// Adds the constraint of a move. An existing pin has the same id, and is kept.
+    /// Adds the constraint of a move. An existing pin has the same id, and is kept. A move that is not live also disables
+    /// live migration, and gives consent to the restart.
     private static Element moved(Element root, Change.Move move) {
         Score score = Score.parse(RequestedLocation.MOVE_SCORE).orElseThrow();
         Element rule =
@@ -170,6 +172,8 @@ final class ChangeApplier {
                 it -> it.changingChild("transient_attributes", set));
     }
 
+    /// Simulates a clean-up of the resource below this element: removes its failures. A history that ends in a failed
+    /// migration is replaced by a probe that has found the resource running.
     private static Element cleaned(Element element, String resource) {
         if (element.is("lrm_resource")
                 && isOf(element.id(), resource)
@@ -204,6 +208,8 @@ final class ChangeApplier {
     }
 
     /// Whether a clean-up of the resource deletes this history or failure attribute.
+    /// A history stays if its last result shows the resource running, because the probe after the clean-up would find it
+    /// again.
     private static boolean isDeletedByCleanUp(Element element, String resource) {
         if (element.is("lrm_resource"))
             return isOf(element.id(), resource)
@@ -231,6 +237,8 @@ final class ChangeApplier {
                 .max(Comparator.comparingLong(HistoryEntry::callId));
     }
 
+    /// Whether the name is that of the resource, of an instance (`db:0`), or of an attribute for one operation
+    /// (`db#start_0`).
     private static boolean isOf(String name, String resource) {
         return name.equals(resource)
                 || name.startsWith(resource + ":")

@@ -85,7 +85,8 @@ final class ConfiguredIds {
                 .toList();
     }
 
-    /// Returns the ids of the constraints that moves, bans and pins of the resource have left.
+    /// Returns the ids of the resource's pins and bans, which commands have created. The constraint of a running move is
+    /// left out.
     List<String> requests(String resource) {
         var ids = new ArrayList<String>();
         for (var constraint : cib.configuration().constraints())
@@ -118,6 +119,7 @@ final class ConfiguredIds {
         return LenientParser.integer(value(node(node), "utilization", name).orElse("")).orElse(0);
     }
 
+    /// Whether a resource agent sets this capacity of the nodes, and so would overwrite a change.
     boolean isCapacityWritten(String name) {
         return resources()
                 .all()
@@ -130,6 +132,7 @@ final class ConfiguredIds {
         return value(node(node), "utilization", name).isPresent();
     }
 
+    /// Returns how much of this capacity the resource uses.
     long need(String resource, String name) {
         return LenientParser.integer(effective.utilization(resource).getOrDefault(name, ""))
                 .orElse(0);

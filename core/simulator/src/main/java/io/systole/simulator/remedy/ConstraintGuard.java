@@ -29,6 +29,8 @@ record ConstraintGuard(
                 .anyMatch(it -> !kept.contains(key(it)) && !mayLift(it));
     }
 
+    /// Whether the remedies promote an instance against its agent's score, or move a resource to a node that the programs
+    /// rate lower.
     private boolean overridesProgram(ConstraintEffects simulated) {
         return !original.forcedPromotions().containsAll(simulated.forcedPromotions())
                 || (!isRepair() && losesProgramScore(simulated));
@@ -55,7 +57,9 @@ record ConstraintGuard(
                                 == ConstraintEffects.State.BROKEN);
     }
 
-    /// Whether the remedies are allowed to make this ban or location disappear.
+    /// Whether the remedies are allowed to make this ban or location disappear. An administrator's constraint may be
+    /// changed or expire. A program's ends only by a repair, except that a health agent may be exempted from the health
+    /// ban.
     private boolean mayLift(ConstraintEffects.Located location) {
         return switch (location.source()) {
             case ADMINISTRATOR ->

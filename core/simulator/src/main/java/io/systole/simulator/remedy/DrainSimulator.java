@@ -71,25 +71,29 @@ final class DrainSimulator {
                 .anyMatch(host -> isWorse(drain(changed, host), host, mayHold));
     }
 
-    private boolean isWorse(Drain with, NodeName host, boolean mayHold) {
-        if (with.isClean()) return false;
+    /// Compares a drain with the remedy to the same drain without it. A drain that was blocked anyway can't get worse. Any
+    /// other is worse if a running resource now blocks it, or if it leaves more resources down.
+    private boolean isWorse(Drain withRemedy, NodeName host, boolean mayHold) {
+        if (withRemedy.isClean()) return false;
         Drain before = drainsWithoutRemedy.computeIfAbsent(host, _ -> drain(idlePlan(), host));
         Set<String> running = active(idlePlan(), _ -> true);
         Set<String> reachable = active(idlePlan(), it -> !idlePlan().explanation().isLost(it));
         boolean blocks =
-                !Collections.disjoint(with.remaining(), running)
-                        && !(mayHold && !Collections.disjoint(before.down(), with.remaining()));
+                !Collections.disjoint(withRemedy.remaining(), running)
+                        && !(mayHold && !Collections.disjoint(before.down(), withRemedy.remaining()));
         return before.remaining().isEmpty()
                 && (blocks
-                        || with.down().stream().filter(reachable::contains).count()
+                        || withRemedy.down().stream().filter(reachable::contains).count()
                                 > before.down().size());
     }
 
+    /// Returns the plan of the cluster at rest, without any remedy.
     private Schedule idlePlan() {
         if (idlePlan == null) idlePlan = new TransitionForecast(original).last();
         return idlePlan;
     }
 
+    /// Returns the first plan for the drain of this host, with all other drains ended.
     Schedule plan(Schedule.Input cluster, NodeName host) {
         var events = new ArrayList<Modification>();
         for (NodeName other : drained)
@@ -101,6 +105,7 @@ final class DrainSimulator {
     private Drain drain(Schedule cluster, NodeName host) {
         Schedule first = plan(cluster.input(), host);
         Drain drain = result(cluster, first, host);
+        // What the first transition leaves behind or down may be resolved by a later one.
         return drain.isClean()
                 ? drain
                 : result(cluster, new TransitionForecast(first).last(), host);

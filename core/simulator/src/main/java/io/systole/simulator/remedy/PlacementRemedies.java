@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 /// Proposes the remedies that bring a resource to a node, keep it there, or make room for it. Used by [RemedyFinder].
 final class PlacementRemedies {
+    /// The most targets or VMs for which a move is proposed, because each proposal costs a simulation.
     private static final int MOST_ALIKE = 2;
 
     private final ConfiguredIds configured;
@@ -31,7 +32,8 @@ final class PlacementRemedies {
         this.goal = goal;
     }
 
-    /// Proposes remedies that make the resource prefer `node` to a rival node with the score `other`.
+    /// Proposes remedies that make the resource prefer `node` to a rival node with the score `other`. If the resource runs
+    /// on `node`, they are a pin, or a stickiness 100 points above that score. Otherwise they are a move, or a pin.
     Stream<Remedy> prefer(String resource, NodeName node, Score other) {
         var now = plan.outcomes(resource).stream().flatMap(it -> it.before().stream()).toList();
         if (now.contains(node))

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 
 /// Creates each kind of [Remedy], with its description and its commands. A method returns an empty stream if no command would
 /// accept the given resource, constraint or node. Other packages use this class to propose changes to [Advisor#confirm].
+///
+/// The four texts of a [Commands] are the templates for `systole`, `pcs`, crmsh and Pacemaker's own tools, in this order.
+/// An empty one means that the tool has no such command.
 public final class RemedyFactory {
     private final ConfiguredIds configured;
 
@@ -336,9 +339,12 @@ public final class RemedyFactory {
 
     // ---- Failures, tickets and nodes.
 
-    Stream<Remedy> cleanUp(String resource, NodeName node, String first) {
+    /// Cleans up after a failure on one node.
+    ///
+    /// @param repair what the operator must do first, in the imperative
+    Stream<Remedy> cleanUp(String resource, NodeName node, String repair) {
         return of(
-                "%s, then clean up %s there".formatted(first, resource),
+                "%s, then clean up %s there".formatted(repair, resource),
                 Harm.NONE,
                 new Commands(
                                 configured.hosts().contains(node) ? "systole cleanup {0} {1}" : "",
@@ -350,9 +356,9 @@ public final class RemedyFactory {
     }
 
     /// Cleans up after failures on several nodes, with a command that covers all nodes.
-    Stream<Remedy> cleanUp(String resource, List<NodeName> nodes, String first) {
+    Stream<Remedy> cleanUp(String resource, List<NodeName> nodes, String repair) {
         return of(
-                "%s, then clean up %s".formatted(first, resource),
+                "%s, then clean up %s".formatted(repair, resource),
                 Harm.NONE,
                 new Commands(
                                 "systole cleanup {0}",
@@ -385,6 +391,7 @@ public final class RemedyFactory {
                                 new Change.Attribute(it, "standby", "off")));
     }
 
+    /// Grants a ticket or, if it is in standby, activates it.
     static Stream<Remedy> ticket(String ticket, boolean isStandby) {
         var event =
                 new Modification.Ticket(
@@ -410,6 +417,9 @@ public final class RemedyFactory {
                         new Change.Events(List.of(event))));
     }
 
+    /// Ends the standby or maintenance of a node. If no permanent attribute sets the state, the transient one is deleted.
+    /// `systole undrain` gets `--stay`, because the remedy does not simulate the return of the host's VMs.
+    ///
     /// @param state `standby` or `maintenance`
     Stream<Remedy> end(String state, NodeName node) {
         var value = configured.attribute(node, state).filter(LenientParser::isTrue);
@@ -433,6 +443,8 @@ public final class RemedyFactory {
                 new Change.Attribute(node, state, "off"));
     }
 
+    /// Proposes to bring hosts back. Each is simulated as going down and up again, so that it returns without histories.
+    ///
     /// @param isQuorum whether the hosts are all the missing ones, so that their return restores the quorum
     Stream<Remedy> start(List<NodeName> hosts, boolean isQuorum) {
         if (!configured.clusterNodes().containsAll(hosts)) return Stream.empty();

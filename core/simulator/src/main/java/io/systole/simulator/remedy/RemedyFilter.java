@@ -49,6 +49,8 @@ final class RemedyFilter {
         this.whatIf = whatIf;
     }
 
+    /// Returns the step as a fix if it reaches the goal, breaks no constraint, fences no host, and makes no later drain
+    /// worse. `docs/reference/answers.md` lists these rules.
     Optional<Fix> pass(Goal goal, List<Remedy> step) {
         if (!isOneStep(step) || !whatIf.reaches(goal, step)) return Optional.empty();
         for (RemedySimulator cluster : List.of(whatIf, present))
@@ -75,6 +77,7 @@ final class RemedyFilter {
                 && present.original().input().cib().resources().isFenceDevice(it.resource());
     }
 
+    /// Whether the remedies are the same change for several resources, or are all carried out by the same command.
     private static boolean isOneStep(List<Remedy> step) {
         return step.stream().map(Remedy::step).distinct().count() == 1
                 || step.stream().map(Remedy::commands).distinct().count() == 1;

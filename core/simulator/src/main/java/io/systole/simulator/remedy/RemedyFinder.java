@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 /// Proposes remedies for the reasons behind a decision of the scheduler. It may propose useless ones, because each is simulated
 /// before it is advised.
 final class RemedyFinder {
+    /// The most values that are tried for a node attribute that a rule tests.
     private static final int MOST_VALUES = 3;
 
     /// A score that outweighs the usual stickiness, so that two resources separate again when they can.
@@ -101,6 +102,8 @@ final class RemedyFinder {
                                 remedies.meta(it.name(), "on-drain", "stay", Harm.POLICY)));
     }
 
+    /// Proposes the remedies for the reason of one cause. The causes behind it are visited separately, so a reason that
+    /// merely follows from them gets no remedy of its own.
     private Stream<Remedy> of(Cause cause) {
         return switch (cause.reason()) {
             case Reason.NodeUnfit it -> ofNode(it);
@@ -157,6 +160,8 @@ final class RemedyFinder {
                             provided(
                                     "if its hosts can migrate it live",
                                     remedies.meta(it.resource(), "allow-migrate", "true")));
+            // The resource is held to avoid an outage of `other`. Consent to that outage releases
+            // it.
             case Reason.Spared(var other) ->
                     when(
                             other.healthy()
@@ -203,6 +208,7 @@ final class RemedyFinder {
                                     preferences(it.contributions(), cause))
                             .flatMap(Function.identity());
             case Reason.FewFailures it -> remedies.meta(it.resource(), "migration-threshold", "1");
+            // If the defaults disable all resources, only this one needs to be enabled.
             case Reason.Disabled(var name, _) ->
                     when(
                             Cause.reasons(cause.because()).stream()
@@ -326,6 +332,8 @@ final class RemedyFinder {
                 .flatMap(it -> remedies.meta(it.id(), "allow-unhealthy-nodes", "true", Harm.NONE));
     }
 
+    /// Proposes remedies for a failed operation. A failed resource with the name of a remote node is that node's
+    /// connection. Under `continuity` a failed migration needs no clean-up, because it is retried.
     private Stream<Remedy> ofFailure(Reason.Failure failure) {
         var remote = new NodeName(failure.resource());
         if (configured.hosts().contains(remote) && !configured.clusterNodes().contains(remote))
@@ -365,6 +373,7 @@ final class RemedyFinder {
                 .toList();
     }
 
+    /// Proposes the values that would lift a restricting meta-attribute, on its resource or in the defaults.
     private Stream<Remedy> ofSetting(Reason.Setting setting) {
         String name = setting.name();
         Stream<String> value =
@@ -447,6 +456,9 @@ final class RemedyFinder {
                 remedies.finite(link.id(), PREFER_APART));
     }
 
+    /// Proposes to loosen an ordering by which the resource follows its partner: with `on-move=keep`, or by making the
+    /// ordering optional. The latter is a last resort if the partner is a clone instance, or stays down and is not part of
+    /// a chain of VMs.
     private Stream<Remedy> ofOrder(Reason.Follows follows) {
         Outcome other = follows.partnerOutcome();
         if (follows.tie() != Reason.Tie.AFTER) return Stream.empty();

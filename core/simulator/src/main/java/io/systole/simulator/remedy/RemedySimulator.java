@@ -38,7 +38,9 @@ final class RemedySimulator {
     private @Nullable DrainSimulator drains;
     private int plans;
 
-    /// @param lasts whether each move that was asked for happens as asked, and is not undone afterwards
+    /// The result of simulating some remedies.
+    ///
+    /// @param lasts whether each requested move happens as requested, and is not undone afterwards
     /// @param earlier the changes of the transition that precedes the schedule, if any
     record Attempt(Schedule schedule, boolean lasts, List<Outcome> earlier) {}
 
@@ -98,7 +100,8 @@ final class RemedySimulator {
         return attempt.lasts() && goal.isMet(attempt.schedule().explanation());
     }
 
-    /// Returns the outcomes that occur only with the remedies.
+    /// Returns the outcomes that occur only with the remedies: new changes, and starts that no longer happen. Fence devices
+    /// are left out.
     List<Outcome> changes(List<Remedy> remedies) {
         var anyway =
                 outcomes.stream().map(RemedySimulator::comparableParts).collect(Collectors.toSet());
@@ -160,6 +163,7 @@ final class RemedySimulator {
         if (moves.isEmpty()) return withNextTransition(schedule);
         if (!moves.stream().allMatch(move -> arrives(move, schedule)))
             return new Attempt(schedule, false, List.of());
+        // The constraint of a move is removed after the arrival. The resource must stay without it.
         List<Change> rules =
                 moves.stream()
                         .<Change>map(it ->
