@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 
 /// Caches the [DaemonReports] of a cluster that is costly to query, until they expire or a host joins or leaves.
 public final class DaemonReportsCache {
+    /// The lifetime of the cached reports while no host is lost or reboots.
     private static final Duration IDLE_LIFETIME = Duration.ofSeconds(15);
 
     /// The lifetime of the cached fencing history. It also applies to Corosync's votes if none is missing and there is no quorum
@@ -53,6 +54,7 @@ public final class DaemonReportsCache {
     }
 
     private DaemonReports reports = DaemonReports.NONE;
+    /// The CIB from which `circumstances` was derived.
     private Element seen = Element.of("cib");
     private Circumstances circumstances = new Circumstances(List.of(), false, false);
     private Instant queriedAt = Instant.EPOCH;
@@ -105,7 +107,8 @@ public final class DaemonReportsCache {
                         circumstances.hasCommand ? cluster.runCommand() : RunCommandState.UNKNOWN);
         if (!latest.equals(reports)) reports = latest;
         queriedAt = now;
-        // The fencer may record a fencing only after the CIB has shown it.
+        // The fencer may record a fencing only after the CIB has shown it. So after a change of the
+        // circumstances, the next query reads everything once more.
         if (queriesAll) allQueriedAt = isNew ? Instant.EPOCH : now;
         return reports;
     }

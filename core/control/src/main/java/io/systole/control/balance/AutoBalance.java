@@ -27,6 +27,8 @@ public final class AutoBalance {
         return BalancePlanner.plan(view, true, 1, Set.of()).moves().stream().findFirst();
     }
 
+    /// Whether all hosts are in service and have measured their load for long enough, no request is under way, and no
+    /// resource has failed or is in doubt.
     private static boolean isCalm(ClusterView view) {
         Snapshot cluster = view.snapshot();
         var measured =

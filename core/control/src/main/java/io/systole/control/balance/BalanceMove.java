@@ -35,7 +35,7 @@ public record BalanceMove(
         }
     }
 
-    /// `db: kvm2 CPU 91 → 74 %, kvm3 42 → 59 %`
+    /// Describes the move, such as `db: kvm2 CPU 91 → 74 %, kvm3 42 → 59 %`.
     public String sentence() {
         return resource
                 + (companions.isEmpty() ? "" : " (with %s)".formatted(NameList.and(companions)))

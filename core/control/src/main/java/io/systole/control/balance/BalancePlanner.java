@@ -70,7 +70,9 @@ final class BalancePlanner {
 
     private Snapshot cluster;
     private ClusterLoad loads;
+    /// Whether the budget of simulations ran out before all candidates were tried.
     private boolean isIncomplete;
+    /// The hosts whose loss the cluster would not survive before any move. Computed on first use.
     private @Nullable List<NodeName> atRisk;
 
     /// @param isAutomatic whether to relieve only full hosts, and to skip VMs that have moved recently
@@ -85,6 +87,7 @@ final class BalancePlanner {
                 mostMoves > 1 && planner.states.size() > LARGE
                         ? planner.planWithOneSimulation(mostMoves)
                         : Optional.empty();
+        // A failed attempt with one simulation has changed the planner's state, so start afresh.
         if (quick.isEmpty()) planner = new BalancePlanner(view, isAutomatic, moved);
         List<BalanceMove> moves =
                 quick.isPresent() ? quick.get() : planner.planMoveByMove(mostMoves);
@@ -145,6 +148,7 @@ final class BalancePlanner {
         return !movable(primitive).equals(primitive) || colocated.contains(primitive);
     }
 
+    /// Whether a location constraint draws the primitive or its group to some host.
     private boolean prefersAHost(String primitive) {
         return CibValues.entries(view.document(), "constraints")
                 .anyMatch(it ->
@@ -250,7 +254,8 @@ final class BalancePlanner {
                 .anyMatch(it ->
                         it.at().orElse(it.nextTry()).plus(Duration.ofDays(1)).isAfter(now.now())))
             return Optional.of(BalanceObstacle.FAILED_BEFORE);
-        // Manual balancing may move a VM again at once, but not back to the host that it has left.
+        // A VM rests for two hours after a migration. Manual balancing may move it again at once,
+        // but not back to the host that it has left.
         if (move.vm().isResting()
                 && (isAutomatic
                         || ResourceSettings.reason(now.document(), movable)
@@ -304,7 +309,9 @@ final class BalancePlanner {
                 && !moved.contains(live.resource());
     }
 
-    /// @param all       the moves that change the load, this one included
+    /// Adds the move to the planned loads, and returns it.
+    ///
+    /// @param all the moves that change the load, this one included
     /// @param migrating all resources that migrate, including those whose load is not measured
     private BalanceMove accept(
             ClusterLoad.Move move, List<ClusterLoad.Move> all, List<String> migrating) {
@@ -344,7 +351,7 @@ final class BalancePlanner {
         return Optional.empty();
     }
 
-    private List<String> notes(boolean isEmpty) {
+    private List<String> notes(boolean hasNoMoves) {
         var notes = new ArrayList<String>();
         var unknown =
                 view.snapshot().hosts().stream()
@@ -358,7 +365,7 @@ final class BalancePlanner {
                     "The load of %s is unknown, so nothing moves to or from there. Is systoled running?"
                             .formatted(NameList.and(unknown)));
         var full = loads.hosts().keySet().stream().filter(it -> loads.isFull(it, limits)).toList();
-        if (!isEmpty && full.isEmpty()) return notes;
+        if (!hasNoMoves && full.isEmpty()) return notes;
         if (!full.isEmpty())
             notes.add(
                     full.size() == loads.hosts().size()

@@ -25,9 +25,12 @@ public sealed interface CopyChoice {
     /// The reachable hosts have only versions older than the one that the CIB names.
     record OnlyOutdated(Chosen newest) implements CopyChoice {}
 
-    /// @param copies  by host, the VM's host first
+    /// Chooses the operator's host. Without one, it chooses the newest version, unless the copy on the VM's host was edited
+    /// by hand: that copy is then chosen.
+    ///
+    /// @param copies by host, the VM's host first
     /// @param current the version that the CIB names
-    /// @param named   the host that the operator has chosen
+    /// @param named the host that the operator has chosen
     static CopyChoice among(
             SequencedMap<NodeName, DefinitionCopy> copies,
             Optional<DefinitionVersion> current,
@@ -42,28 +45,31 @@ public sealed interface CopyChoice {
                         .max(
                                 Comparator.comparingLong(
                                         it -> it.copy.version().orElseThrow().number()));
-        Predicate<Chosen> isKnown =
+        // A copy is versioned if Systole has written its content. Any other was edited by hand.
+        Predicate<Chosen> isVersioned =
                 it -> newest.filter(best -> best.copy.supersedes(it.copy)).isPresent();
         Optional<Chosen> candidate =
                 named.isPresent()
                         ? all.stream().filter(it -> it.host.equals(named.get())).findFirst()
                         : all.stream()
                                 .findFirst()
-                                .flatMap(own -> isKnown.test(own) ? newest : Optional.of(own));
+                                .flatMap(own -> isVersioned.test(own) ? newest : Optional.of(own));
         if (candidate.isEmpty()) return new None();
         Chosen chosen = candidate.get();
-        if (isKnown.test(chosen)
+        if (isVersioned.test(chosen)
                 && !chosen.copy.digest().equals(newest.orElseThrow().copy.digest()))
             return new Superseded(newest.get().host);
+        // Unless the operator has chosen, a different copy is a conflict if it is newer than the
+        // chosen manual edit, or is itself a manual edit of a definition that Systole manages.
         for (Chosen other : named.isPresent() ? List.<Chosen>of() : all) {
             if (other.copy.digest().equals(chosen.copy.digest())) continue;
             boolean isLater =
-                    !isKnown.test(chosen) && other.copy.modified().isAfter(chosen.copy.modified());
-            if (isLater || (current.isPresent() && !isKnown.test(other)))
+                    !isVersioned.test(chosen) && other.copy.modified().isAfter(chosen.copy.modified());
+            if (isLater || (current.isPresent() && !isVersioned.test(other)))
                 return new Conflict(chosen.host, other.host);
         }
         boolean isOutdated =
-                isKnown.test(chosen)
+                isVersioned.test(chosen)
                         && current.filter(it ->
                                         !newest.orElseThrow().copy.isAtLeast(it)
                                                 && !it.digest().equals(chosen.copy.digest()))

@@ -38,7 +38,7 @@ public record Definition(
     /// The files that libvirt writes and deletes by itself.
     public static final String LIBVIRT_FILES = "/etc/libvirt/(qemu|libxl)/.*";
 
-    /// Those, and the files by which `xendomains` starts guests.
+    /// The [#LIBVIRT_FILES], and the files by which `xendomains` starts guests.
     public static final String HYPERVISOR_FILES = LIBVIRT_FILES + "|/etc/xen/auto/.*";
 
     /// The format of a definition, with the resource agent that reads it.
@@ -155,6 +155,7 @@ public record Definition(
         return uses.stream().filter(HostUse::isState).toList();
     }
 
+    /// Returns whether the definition has nothing that certainly prevents a live migration.
     public boolean canMigrate() {
         return obstacles.stream().noneMatch(MigrationObstacle::isCertain);
     }
@@ -193,6 +194,7 @@ public record Definition(
         return 1 + (int) text.chars().limit(index).filter(it -> it == '\n').count();
     }
 
+    /// Returns only the name, because the text may hold passwords.
     @Override
     public String toString() {
         return name;

@@ -19,6 +19,7 @@ public final class DefinitionChecksum {
                         .getBytes(UTF_8);
         int sum = 0;
         for (byte it : bytes) sum = adding(sum, it);
+        // `cksum` appends the length, the lowest byte first.
         for (int length = bytes.length; length != 0; length >>>= 8) sum = adding(sum, length);
         return Integer.toUnsignedString(~sum);
     }

@@ -125,6 +125,8 @@ public final class DomainComparison {
                     Optional.of(used));
     }
 
+    /// Compares the images of one disk. A transient disk always runs on a temporary overlay, and an optional one may lack
+    /// its image, so neither is a difference.
     private void compare(DomainDisk defined, DomainDisk used) {
         if (defined.isTransient() || (defined.isOptional() && used.image().isEmpty())) return;
         boolean isData =
@@ -132,6 +134,8 @@ public final class DomainComparison {
                         && used.element().attribute("device", "disk").matches("disk|lun")
                         && !used.image().isEmpty();
         List<String> listed = defined.backingImages();
+        // The index of the label that shows the difference: 0 for the image, 1 for its format, 2
+        // for its backing chain. The last two matter only for a disk that the guest writes to.
         int detail;
         if (!defined.image().equals(used.image())) detail = 0;
         else if (!isData) return;
@@ -194,6 +198,8 @@ public final class DomainComparison {
         return device.name() + ":" + identity(device);
     }
 
+    /// Returns what identifies a device among those of its kind, such as the target of a disk or a MAC address. Empty if it
+    /// has nothing of the sort.
     private static String identity(Element device) {
         return switch (device.name()) {
             case "disk" -> new DomainDisk(device).target();
@@ -219,7 +225,8 @@ public final class DomainComparison {
         };
     }
 
-    /// Numbers may be decimal or hexadecimal.
+    /// Joins the values of these attributes with colons. Numbers may be written in decimal or hexadecimal, so they are
+    /// normalized.
     private static String values(Stream<Element> elements, String... attributes) {
         return elements.flatMap(element ->
                         Stream.of(attributes).flatMap(it -> element.attribute(it).stream()))

@@ -53,7 +53,7 @@ public final class DomainEditor {
                 editor.xml = editor.xml.with(backend, "persistent_state", "yes");
         }
         if (copy.isPresent() && !copy.equals(definition.stateCopy()))
-            editor.note(copy.get().element());
+            editor.setStateCopy(copy.get().element());
         return editor.result();
     }
 
@@ -89,7 +89,7 @@ public final class DomainEditor {
         };
     }
 
-    private void note(Element note) {
+    private void setStateCopy(Element note) {
         Optional<Element> former = StateCopy.find(xml.root());
         Optional<Element> metadata = xml.root().child("metadata");
         if (former.isPresent()) xml = xml.replacing(former.get(), note);
@@ -97,7 +97,8 @@ public final class DomainEditor {
         else set(Element.of("metadata").adding(note), "memory");
     }
 
-    /// Replaces a child of `<domain>`, or inserts it after another. `<name>` must stay the last element on its line.
+    /// Replaces a child of `<domain>`, or inserts it after the child named `after`. An inserted element gets a line of its
+    /// own, because the agent needs `<name>` to end its line.
     private void set(Element element, String after) {
         Optional<Element> former = xml.root().child(element.name());
         xml =
@@ -106,6 +107,7 @@ public final class DomainEditor {
                         : xml.inserting(xml.root().child(after).orElseThrow(), element);
     }
 
+    /// Applies one difference to the definition, so that the definition has what the guest has.
     private void adopt(DomainComparison.Pair pair, Element guest) {
         Optional<Element> defined = pair.defined();
         Optional<Element> used = pair.used().map(this::inactive);
@@ -148,20 +150,21 @@ public final class DomainEditor {
         return disk.with("type", used.attribute("type", "file")).withChildren(children);
     }
 
-    /// Returns the device without the details that libvirt has chosen at run time.
+    /// Returns the device without the details that libvirt has chosen at run time. An alias stays if a user has set it
+    /// (`ua-`), and an address stays if the definition lists the PCI controllers that it may refer to.
     private Element inactive(Element device) {
-        var chosen = new ArrayList<>(List.of("mirror"));
+        var runTimeChildren = new ArrayList<>(List.of("mirror"));
         if (device.children("alias").noneMatch(it -> it.attribute("name", "").startsWith("ua-")))
-            chosen.add("alias");
+            runTimeChildren.add("alias");
         if (xml.root()
                 .selfAndDescendants()
                 .noneMatch(it -> it.is("controller") && it.attribute("type", "").equals("pci")))
-            chosen.add("address");
-        if (!device.is("interface")) return withoutIndexes(withoutChildren(device, chosen));
+            runTimeChildren.add("address");
+        if (!device.is("interface")) return withoutIndexes(withoutChildren(device, runTimeChildren));
         if (device.children("target")
                 .anyMatch(it -> it.attribute("dev", "").matches("(vnet|macvtap|vif)[\\d.]+")))
-            chosen.add("target");
-        Element adapter = withoutChildren(device, chosen);
+            runTimeChildren.add("target");
+        Element adapter = withoutChildren(device, runTimeChildren);
         return adapter.child("source")
                 .flatMap(it -> it.attribute("network"))
                 .map(name ->

@@ -38,7 +38,8 @@ public record DomainFact(NodeName host, Fact fact, String domain, String file) {
                 .toList();
     }
 
-    /// Returns the domain name of a line. A line with the content of a file has no name, so the name is read from that content.
+    /// Returns the domain name of a line, whose fields are `FACT DOMAIN FILE CONTENT`. A line with the content of a file,
+    /// in Base64, has no name, so the name is read from that content.
     private static String domain(Fact fact, String[] words) {
         if (!words[1].isEmpty()) return words[1];
         String text = new String(Base64.getMimeDecoder().decode(words[3]), UTF_8);

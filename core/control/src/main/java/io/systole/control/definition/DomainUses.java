@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 final class DomainUses {
     private final Set<HostUse> uses = new LinkedHashSet<>();
     private final Set<MigrationObstacle> obstacles = new LinkedHashSet<>();
+    /// Descriptions of what the domain needs from its host, but Systole can't check there.
     private final Set<String> unchecked = new LinkedHashSet<>();
     private final String uuid;
 
@@ -26,7 +27,7 @@ final class DomainUses {
             obstacle(Kind.SETTING, "encrypted memory (<launchSecurity>)");
         domain.children().stream()
                 .filter(it -> it.name().endsWith(":commandline"))
-                .forEach(this::unknown);
+                .forEach(this::noteIfHasPath);
     }
 
     List<HostUse> uses() {
@@ -49,6 +50,7 @@ final class DomainUses {
         obstacles.add(new MigrationObstacle(kind, subject));
     }
 
+    /// Records a device of the host that is passed through to the guest, which prevents live migration.
     private void passedThrough(Element device) {
         obstacle(Kind.HOST_DEVICE, tag(device));
     }
@@ -91,7 +93,7 @@ final class DomainUses {
             case "serial", "parallel", "console", "channel" -> {
                 if (type.equals("dev")) passedThrough(device);
                 else if (type.equals("pipe") || value(device, "source", "mode").equals("connect"))
-                    unknown(device);
+                    noteIfHasPath(device);
             }
             case "shmem" -> {
                 if (!device.attribute("role", "").equals("master"))
@@ -108,12 +110,12 @@ final class DomainUses {
             case "rng" -> {
                 if (device.children("backend")
                         .noneMatch(it -> it.text().strip().matches("/dev/u?random")))
-                    unknown(device);
+                    noteIfHasPath(device);
             }
             // libvirt refuses a definition whose emulator is missing, and each distribution has its
             // own path.
             case "emulator" -> {}
-            default -> unknown(device);
+            default -> noteIfHasPath(device);
         }
     }
 
@@ -130,7 +132,7 @@ final class DomainUses {
     }
 
     /// Records an element as unchecked if it contains a path.
-    private void unknown(Element element) {
+    private void noteIfHasPath(Element element) {
         element.selfAndDescendants()
                 .filter(it -> !it.name().matches("target|alias"))
                 .flatMap(it ->
@@ -151,7 +153,7 @@ final class DomainUses {
             use(Role.HOST_DISK, "disk %s (%s)".formatted(disk.target(), type));
             return;
         }
-        if (type.equals("vhostuser")) unknown(element);
+        if (type.equals("vhostuser")) noteIfHasPath(element);
         if (disk.isTransient()) obstacle(Kind.SETTING, "a <transient> disk");
         Role role =
                 disk.isOptional() ? Role.OPTIONAL : disk.isWritable() ? Role.DISK : Role.READ_ONLY;
@@ -166,7 +168,7 @@ final class DomainUses {
     private void sharedDirectory(Element share) {
         String path = DomainDisk.path(share);
         use(share.child("readonly").isPresent() ? Role.READ_ONLY : Role.DIRECTORY, path);
-        if (path.isEmpty()) unknown(share);
+        if (path.isEmpty()) noteIfHasPath(share);
         obstacle(
                 Kind.POSSIBLE,
                 "a shared directory (%s)"
@@ -187,7 +189,7 @@ final class DomainUses {
             default -> {
                 if (value(adapter, "source", "network").isEmpty())
                     use(Role.BRIDGE, value(adapter, "source", "bridge"));
-                unknown(adapter);
+                noteIfHasPath(adapter);
             }
         }
     }
@@ -197,10 +199,11 @@ final class DomainUses {
         switch (backend.attribute("type", "")) {
             case "emulator" -> use(Role.TPM_STATE, tpmState(backend));
             case "passthrough" -> passedThrough(tpm);
-            default -> unknown(tpm);
+            default -> noteIfHasPath(tpm);
         }
     }
 
+    /// Returns the path of the file in which swtpm keeps the TPM's state.
     private String tpmState(Element backend) {
         boolean isOld = backend.attribute("version", "").equals("1.2");
         String file = isOld ? "tpm-00.permall" : "tpm2-00.permall";
@@ -211,6 +214,7 @@ final class DomainUses {
         return value(backend, "source", "type").equals("file") ? path : path + "/" + file;
     }
 
+    /// Records the files that the domain boots from: kernel, firmware, ACPI tables and UEFI variables.
     private void boot(Element os, String name, boolean hasBootloader) {
         boolean hasFlash = value(os, "loader", "type").equals("pflash");
         for (Element it : os.children())

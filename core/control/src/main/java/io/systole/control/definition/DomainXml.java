@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 final class DomainXml {
     private DomainXml() {}
 
+    /// @param isForAgent whether the agent `VirtualDomain` will read the text. It finds the name by matching lines, not by
+    ///     parsing XML, so the layout of `<name>` is checked, too
     static ParseResult parse(String text, boolean isForAgent) {
         return switch (XmlTreeReader.parse(new StringReader(text), "")) {
             case XmlTreeReader.Parsed.Broken(var problem) ->
@@ -68,6 +70,7 @@ final class DomainXml {
         String unit = size.attribute("unit", "KiB").toLowerCase(Locale.ROOT);
         if (!size.text().strip().matches("\\d{1,18}") || !unit.matches("b|bytes?|[kmgtpe](i?b)?"))
             return OptionalLong.empty();
+        // In libvirt KB and MB are powers of 1000; K, KiB, M and MiB are powers of 1024.
         double factor =
                 Math.pow(unit.matches(".b") ? 1000 : 1024, "bkmgtpe".indexOf(unit.charAt(0)));
         return OptionalLong.of((long) (Long.parseLong(size.text().strip()) * factor));
@@ -90,6 +93,7 @@ final class DomainXml {
         return GuestKind.ofLibvirt(hypervisor(domain)).needs(GuestCapability.KEPT_STATE);
     }
 
+    /// Returns libvirt's URI for the domain's type. A domain of type `kvm`, or without a type, runs under QEMU.
     private static String hypervisor(Element domain) {
         String type = domain.attribute("type", "");
         return (type.matches("|kvm") ? "qemu" : type) + ":///system";

@@ -12,8 +12,9 @@ import java.util.Optional;
 ///
 /// @param directory     on shared storage; each domain has a subdirectory named after its UUID, so that a clone gets its own
 /// @param includesNvram false if the UEFI variables are on shared storage themselves
-/// @param uuid          of the domain whose subdirectory is known to exist, so that its absence is a loss. A clone inherits it.
-///                      Empty in definitions that earlier releases wrote
+/// @param uuid          the domain whose subdirectory is known to exist. For this domain a missing subdirectory means lost
+///                      state. A cloned VM inherits the value but has another UUID, so it counts as new. Empty in
+///                      definitions that earlier releases wrote
 public record StateCopy(String directory, boolean includesNvram, String uuid) {
     /// The script `libvirt-hook` looks for this text.
     public static final String NAMESPACE = "urn:systole:state";

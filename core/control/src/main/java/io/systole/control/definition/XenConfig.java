@@ -21,7 +21,9 @@ final class XenConfig {
     private static final String STRING = "\"(?:[^\"\\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)*+'";
     private static final String ATOM = STRING + "|\\d[\\da-fx]*+";
     private static final String ITEMS = ATOM + "|[\\s,]|#.*+";
+    /// What may separate two settings: white space, semicolons and comments.
     private static final Pattern GAP = Pattern.compile("(?:[\\s;]|#.*+)*+");
+    /// `name = value` or `name += value`. The value is an atom, or a list that may contain lists.
     private static final Pattern SETTING =
             Pattern.compile(
                     "([a-z][\\w.]*+)[ \\t]*\\+?=[ \\t]*(%1$s|\\[(?:%2$s|\\[(?:%2$s)*+])*+])[ \\t\\r]*(?=[;#\\n]|\\z)"
@@ -63,6 +65,7 @@ final class XenConfig {
                 return new Invalid(
                         Definition.lineAt(text, start),
                         "a setting such as name = \"web\", memory = 1024 or disk = [ \"…\" ] is expected");
+            // `=` replaces an earlier value, and `+=` adds to it.
             if (!next.group().matches("(?s)[\\w.]+\\s*\\+=.*")) settings.remove(next.group(1));
             settings.computeIfAbsent(next.group(1), _ -> new ArrayList<>())
                     .addAll(values(next.group(2)));
@@ -105,7 +108,8 @@ final class XenConfig {
         return name.matches("[^%\\s]*") ? name : "";
     }
 
-    /// Without PV drivers an HVM guest ignores `xl shutdown`, and the agent would destroy it.
+    /// Returns the parameters for the agent `Xen`. An HVM guest gets `shutdown_acpi`: without PV drivers it ignores `xl
+    /// shutdown`, and the agent would destroy it.
     private static Map<String, String> parameters(Map<String, List<String>> settings) {
         var parameters = new TreeMap<>(Map.of("name", first(settings, "name", "")));
         boolean isHvm = first(settings, "type", first(settings, "builder", "")).equals("hvm");

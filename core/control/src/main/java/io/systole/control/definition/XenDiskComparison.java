@@ -16,6 +16,8 @@ public final class XenDiskComparison {
         for (HostUse use : defined.uses())
             if (use.role() == HostUse.Role.DISK && !used.contains(use.source()))
                 changes.add(change(use.source(), false));
+        // The targets of scripts are not among the parsed uses, so each disk is searched for in the
+        // text, without its comment lines.
         String settings = defined.text().replaceAll("(?m)^\\h*#.*", "");
         for (String disk : used)
             if (!disk.isEmpty()

@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 /// Edits well-formed XML as text. Each change returns a new instance, in which everything else stays as it was written: comments,
 /// quotes and layout.
 final class XmlText {
+    /// Matches a comment, CDATA, a processing instruction or a tag. Group 1 is empty for a start tag, `/` for an end tag,
+    /// and absent otherwise.
     private static final Pattern MARKUP =
             Pattern.compile(
                     "(?s)<!--.*?-->|<!\\[CDATA\\[.*?]]>|<\\?.*?\\?>|<(/?)(?:[^>'\"]++|'[^']*+'|\"[^\"]*+\")*+>");

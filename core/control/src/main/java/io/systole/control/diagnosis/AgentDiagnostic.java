@@ -64,6 +64,8 @@ final class AgentDiagnostic {
             found.accept(new Finding(Finding.Severity.ADVICE, it.sentence(), it.consequences()));
     }
 
+    /// Whether the stop timeout determines how long the guest has to shut down. It doesn't with `force_stop` or
+    /// `shutdown_timeout`.
     private static boolean waitsForShutdown(Map<String, String> parameters) {
         return !LenientParser.isTrue(parameters.getOrDefault("force_stop", ""))
                 && !parameters.containsKey("shutdown_timeout");

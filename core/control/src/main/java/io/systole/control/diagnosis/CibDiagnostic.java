@@ -29,6 +29,7 @@ final class CibDiagnostic {
                             (problem.consequence() + " " + problem.advice()).strip()));
     }
 
+    /// Returns the words with which the finding for this problem begins.
     private static String lead(Problem problem, Element document) {
         if (CibReader.refusals(document, problem.file()).contains(problem))
             return "Systole's answers may be wrong";

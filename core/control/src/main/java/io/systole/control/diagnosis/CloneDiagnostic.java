@@ -65,6 +65,8 @@ final class CloneDiagnostic {
                 cluster.checked(it -> it.meta(ordering.then(), "interleave", "true")));
     }
 
+    /// Whether the constraint is a mandatory colocation of an uncloned resource with a promotable clone, without
+    /// `with-rsc-role`. Such a resource usually needs the promoted instance.
     private boolean lacksRole(Element constraint) {
         String clone = constraint.attribute("with-rsc", "");
         return constraint.is("rsc_colocation")

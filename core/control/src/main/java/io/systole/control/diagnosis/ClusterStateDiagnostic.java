@@ -52,7 +52,7 @@ public final class ClusterStateDiagnostic {
         var fencing =
                 HostFencing.of(
                         cluster, cluster.observe().primitives(), cluster.reports().fenceHistory());
-        // Secrets may be masked.
+        // A saved CIB may have masked secrets, so it is not scheduled as a live one.
         Schedule plan = Scheduler.schedule(cluster.cib(), cluster.now(), cluster.policy());
         var diagnostic = new ClusterStateDiagnostic(cluster, fencing, Advisor.of(plan));
         return Stream.concat(diagnostic.all().stream(), diagnostic.down().stream()).toList();

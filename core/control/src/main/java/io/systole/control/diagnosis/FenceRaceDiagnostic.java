@@ -36,6 +36,8 @@ final class FenceRaceDiagnostic {
     }
 
     static Optional<Finding> in(Snapshot cluster, Advisor advisor) {
+        // With a quorum device or a tie breaker only one host keeps the quorum, so there is no
+        // race.
         if (cluster.clusterNodes().size() != 2
                 || !cluster.observe().isFencingEnabled()
                 || cluster.votes().filter(it -> it.device() > 0 || it.tieBreaker()).isPresent())
@@ -54,6 +56,8 @@ final class FenceRaceDiagnostic {
                 || hosts.stream().anyMatch(this::hasRandomDelay)
                 || hasPriorityDelay()) return Optional.empty();
         String device = devices(busy).getFirst();
+        // A delay postpones the fencing of its target, so the host with more resources should have
+        // the longer one. A device that fences both hosts gets a random delay instead.
         Function<RemedyFactory, Stream<Remedy>> change =
                 devices(other).contains(device)
                         ? it ->

@@ -33,8 +33,8 @@ final class HostLossDiagnostic {
                         .filter(it -> Drain.isOn(cluster.document(), it))
                         .toList();
         NextStep progress = NextStep.Known.MAINTENANCE_STATUS.with();
-        // After a drain, the first step is to undrain that host. A maintenance run does that
-        // itself.
+        // While a host is drained, the next step is to undrain it. A maintenance run does that
+        // itself, so then the next step is to show its progress.
         Optional<NextStep> undrain =
                 protection
                         .command()
@@ -43,7 +43,7 @@ final class HostLossDiagnostic {
                                 protection.command().equals(progress.command())
                                         ? progress
                                         : NextStep.undrain(cluster.snapshot(), drained));
-        var homeless = stayingDown(cluster);
+        var downAfterLoss = stayingDown(cluster);
         var unpromoted =
                 cluster.audit().stream()
                         .flatMap(it -> it.findings().stream())
@@ -55,10 +55,10 @@ final class HostLossDiagnostic {
                 protection.level() == Level.AT_RISK || protection.level() == Level.UNPROTECTED;
         boolean isLastHost =
                 protection.level() == Level.IN_MAINTENANCE && protection.mayLose().isEmpty();
-        // If the audit has found the risk, its findings cover all hosts, and this general finding
-        // is left out.
+        // This general finding is left out if a more specific one explains the risk: from the
+        // audit, about a domain, or about the state of the cluster.
         if ((isAtRisk || isLastHost)
-                && homeless.isEmpty()
+                && downAfterLoss.isEmpty()
                 && unpromoted.isEmpty()
                 && !DomainRisk.isOnlyRisk(cluster.status())
                 && cluster.stateDiagnostic().present().isEmpty())
@@ -69,7 +69,7 @@ final class HostLossDiagnostic {
                             "If another host fails now, VMs may stay down."
                                     + protection.remedy().map(it -> " " + it).orElse(""),
                             undrain.orElse(NextStep.NONE)));
-        homeless.forEach((resources, hosts) ->
+        downAfterLoss.forEach((resources, hosts) ->
                 found.accept(
                         Finding.danger(
                                 "If %s is lost, %s will stay down."
@@ -83,7 +83,7 @@ final class HostLossDiagnostic {
 
     /// Maps each list of resources that would stay down to the hosts whose loss causes that.
     private static Map<List<String>, List<NodeName>> stayingDown(DiagnosisContext cluster) {
-        var homeless = new LinkedHashMap<List<String>, List<NodeName>>();
+        var downAfterLoss = new LinkedHashMap<List<String>, List<NodeName>>();
         for (Audit audit : cluster.audit().stream().toList())
             for (EventImpact impact : audit.trials(HostScenario.LOST, cluster.status().policy())) {
                 List<String> resources =
@@ -92,9 +92,9 @@ final class HostLossDiagnostic {
                                 .map(Outage::resource)
                                 .toList();
                 if (!resources.isEmpty())
-                    homeless.computeIfAbsent(resources, _ -> new ArrayList<>()).add(impact.host());
+                    downAfterLoss.computeIfAbsent(resources, _ -> new ArrayList<>()).add(impact.host());
             }
-        return homeless;
+        return downAfterLoss;
     }
 
     private static String other(DiagnosisContext cluster, NodeName lost) {

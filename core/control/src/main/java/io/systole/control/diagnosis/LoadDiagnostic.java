@@ -39,6 +39,8 @@ final class LoadDiagnostic {
     /// Returns the hosts that already have a finding about a missing or outdated load report.
     static List<NodeName> silentHosts(DiagnosisContext cluster) {
         var hosts = new ArrayList<>(withoutReport(cluster));
+        // A failure that no daemon has reported itself was derived by `status` from an outdated
+        // report.
         for (TaskFailure failure : cluster.status().failures())
             if (!cluster.snapshot().reports().failures().contains(failure))
                 failure.host().ifPresent(hosts::add);

@@ -46,6 +46,8 @@ final class OptionDiagnostic {
                             cluster.checked(it -> it.option("no-quorum-policy", "freeze"))));
     }
 
+    /// Examines a cluster in which SBD has only a watchdog. A host that loses the quorum then resets, whatever
+    /// `no-quorum-policy` says.
     private static void quorumWithWatchdog(
             DiagnosisContext cluster, String policy, Consumer<Finding> found) {
         if (cluster.snapshot().votes().filter(Votes::isTwoNode).isPresent())

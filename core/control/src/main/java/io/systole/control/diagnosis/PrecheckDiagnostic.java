@@ -52,6 +52,7 @@ final class PrecheckDiagnostic {
     private static boolean mayGoThere(Snapshot now, MigrationProblem problem) {
         Element moved =
                 MigrationRule.begin(now.document(), problem.resource(), problem.host(), now.now());
+        // The problem itself would prevent the migration, so it is overridden as by `--force`.
         Element forced = ForcedMigrations.overriding(now.with(moved), List.of(problem));
         return now.with(forced).schedule().impact().live().stream()
                 .anyMatch(it ->

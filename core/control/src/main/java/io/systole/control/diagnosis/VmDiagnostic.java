@@ -89,20 +89,20 @@ final class VmDiagnostic {
 
     /// Reports a missing `allow-migrate`, unless the VM could not migrate anyway, as on a file system that only one host mounts.
     private void liveMigration(Consumer<Finding> found) {
-        var cold = new ArrayList<>(idsMatching(vm -> !allowsMigration(vm)));
+        var withoutMigration = new ArrayList<>(idsMatching(vm -> !allowsMigration(vm)));
         for (VmFinding it : cluster.snapshot().reports().prechecks().findings())
-            if (it.kind() == VmFinding.Kind.CANNOT_MIGRATE) cold.remove(it.resource());
-        var helped = new ArrayList<String>();
+            if (it.kind() == VmFinding.Kind.CANNOT_MIGRATE) withoutMigration.remove(it.resource());
+        var simulatedTogether = new ArrayList<String>();
         var fixes = new ArrayList<Fix>();
-        for (String vm : cold.stream().limit(MAX_SIMULATED_VMS).toList()) {
+        for (String vm : withoutMigration.stream().limit(MAX_SIMULATED_VMS).toList()) {
             // This VM may depend on an earlier one, so their fixes are simulated together.
-            helped.add(vm);
-            allowMigration(vm, helped)
+            simulatedTogether.add(vm);
+            allowMigration(vm, simulatedTogether)
                     .ifPresentOrElse(
                             fixes::add,
                             () -> {
-                                helped.remove(vm);
-                                cold.remove(vm);
+                                simulatedTogether.remove(vm);
+                                withoutMigration.remove(vm);
                             });
         }
         Optional<Fix> fix = fixes.stream().findFirst();
@@ -110,11 +110,12 @@ final class VmDiagnostic {
             found.accept(
                     Finding.warning(
                             "%s may not migrate live (allow-migrate is not set)."
-                                    .formatted(NameList.and(cold)),
-                            "A drain stops it and starts it elsewhere." + noteOnOtherVms(cold),
+                                    .formatted(NameList.and(withoutMigration)),
+                            "A drain stops it and starts it elsewhere." + noteOnOtherVms(withoutMigration),
                             NextStep.checked(() -> fix)));
     }
 
+    /// Returns `allow-migrate=true` for `all` as a fix, if the drain of the VM's host then no longer interrupts the VM.
     private Optional<Fix> allowMigration(String vm, List<String> all) {
         Function<RemedyFactory, Stream<Remedy>> change =
                 it -> all.stream().flatMap(each -> it.meta(each, "allow-migrate", "true"));
@@ -158,19 +159,19 @@ final class VmDiagnostic {
     }
 
     private void stickiness(Consumer<Finding> found) {
-        List<String> loose =
+        List<String> withoutStickiness =
                 idsMatching(vm ->
                         setting(vm, "resource-stickiness")
                                 .filter(value -> !value.equals("0"))
                                 .isEmpty());
-        if (!loose.isEmpty())
+        if (!withoutStickiness.isEmpty())
             found.accept(
                     Finding.warning(
                             "Nothing keeps %s on the current host (resource-stickiness is 0)."
-                                    .formatted(NameList.and(loose)),
+                                    .formatted(NameList.and(withoutStickiness)),
                             "VMs move whenever a host returns, just to even out their number."
-                                    + noteOnOtherVms(loose),
-                            command(loose, "resource-stickiness", "100")));
+                                    + noteOnOtherVms(withoutStickiness),
+                            command(withoutStickiness, "resource-stickiness", "100")));
     }
 
     private void changes(Consumer<Finding> found) {
@@ -298,6 +299,8 @@ final class VmDiagnostic {
 
     // ---- The timeout of live migrations.
 
+    /// Reports a VM whose recorded migration took more than two thirds of its timeout, and suggests four times that
+    /// duration.
     private void migrationTimeout(PrimitiveDefinition vm, Consumer<Finding> found) {
         Duration took = lastMigration(vm.id());
         Optional<OperationDefinition> operation =
@@ -316,6 +319,8 @@ final class VmDiagnostic {
                                 it.timeout(vm.id(), Task.MIGRATE_TO, id, took.multipliedBy(4)))));
     }
 
+    /// Returns the duration of the longest successful `migrate_to` in the histories, which keep only the latest from each
+    /// host.
     private Duration lastMigration(String vm) {
         return new OperationHistories(cluster.snapshot().cib().status())
                 .migrations(vm).stream()
