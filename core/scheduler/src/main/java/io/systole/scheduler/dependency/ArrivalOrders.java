@@ -26,13 +26,16 @@ import java.util.List;
 /// ```
 record ArrivalOrders(
         EventOrders orders, Situation situation, Assignment assignment, ServingInstances serving) {
+    /// Adds the orders for one dependant. A dependant that does not run yet waits for the whole supplier, because that
+    /// interrupts nothing. A running dependant waits only for the instances on its target.
     void add(Ordering.Pair pair, Event supplier, Event dependant) {
         OrderFlags flags =
                 EventOrders.withYield(ConstraintOrders.flags(pair.force(), supplier.task()), pair);
         if (!(dependant.resource() instanceof Primitive user) || !situation.of(user).isActive()) {
             orders.add(supplier, dependant, flags);
             awaitIncompleteInstance(supplier, dependant);
-            // A group that is being stopped can count as started.
+            // A group can count as started although a member has no node. So the dependant also
+            // waits for each such member.
             if (supplier.resource() instanceof Group group && flags.has(OrderFlag.GATE))
                 for (Primitive member : group.members())
                     if (assignment.node(member).isEmpty())
@@ -40,6 +43,7 @@ record ArrivalOrders(
             return;
         }
         switch (serving.servedBy(supplier, user)) {
+            // The dependant gets no node, so it has no arrival to order.
             case NOTHING -> {}
             case OTHER_NODES -> awaitLeavingInstances(supplier, user);
             case ALL -> orders.add(supplier, dependant, flags);
@@ -60,6 +64,8 @@ record ArrivalOrders(
                             && !migrates(user, to))
                         orders.add(
                                 new Event(server, supplier.task()), dependant, OrderFlag.ONE_WAY);
+                    // If the instance migrates to the target, too, it must have arrived before the
+                    // dependant's migration begins.
                     if (arrivesFromElsewhere(supplier, server, user))
                         orders.add(
                                 new Event(server, Task.MIGRATE_FROM),
@@ -109,15 +115,18 @@ record ArrivalOrders(
                         OrderFlag.YIELDS);
     }
 
-    /// Whether the dependant may keep running regardless of this instance. A VM that already runs without its dependency keeps
-    /// running while the dependency stays down; [RestartsAfterBoot] restarts the VM when the dependency comes up. And while other
-    /// instances stay up, no dependant is restarted because an instance starts, or is blocked, on its node.
+    /// Whether the dependant may keep running regardless of this instance, so that the order against the instance is only
+    /// optional. There are three cases:
+    ///
+    /// - The dependant is a VM that already runs without the instance. If the instance boots, [RestartsAfterBoot] restarts
+    ///   the VM.
+    /// - The instance is up and unmanaged, so it keeps running even if its own dependencies stop.
+    /// - The instance starts, or is blocked, on the dependant's node, while another instance of the clone stays up.
     private boolean isDispensable(Event supplier, Primitive server, Primitive user, Node to) {
         if (!canKeepRunning(user)) return false;
         boolean ofClone = supplier.resource() instanceof Clone;
         if (ofClone && !situation.of(user).active().contains(to)) return false;
         if (user.isMigratable() && !serving.isUp(server, supplier.task())) return true;
-        // An unmanaged resource keeps running, even if its own dependencies stop.
         if (!situation.of(server).managed()
                 && serving.isUp(server, supplier.task())
                 && canKeepRunning(server)) return true;
@@ -126,6 +135,7 @@ record ArrivalOrders(
                 && serving.staysUp(supplier.resource(), supplier.task());
     }
 
+    /// Whether the resource has not failed, and runs on a node that is healthy or is being evacuated.
     private boolean canKeepRunning(Primitive user) {
         var activity = situation.of(user);
         return !activity.failed()

@@ -46,19 +46,21 @@ public final class ConstraintOrders {
         Action gate = draft.clusterAction(ordering.gate(), Optional.empty());
         gate.setPseudo(true);
         gate.setMinimumRunnable(ordering.minimum());
-        var passage = ActionOrder.side(gate);
+        var gateEnd = ActionOrder.side(gate);
         for (Event first : firsts)
-            draft.order(end(first), passage, OrderFlag.GATE_COUNT, OrderFlag.SHOWS_THEN);
+            draft.order(end(first), gateEnd, OrderFlag.GATE_COUNT, OrderFlag.SHOWS_THEN);
         TaskName task =
                 ordering.firsts().isEmpty() ? Task.START : ordering.firsts().getFirst().task();
         OrderFlags flags = flags(ordering.force(), task).with(OrderFlag.GATE);
-        for (Event then : thens) draft.order(passage, end(then), flags);
+        for (Event then : thens) draft.order(gateEnd, end(then), flags);
     }
 
     private static ActionOrder.End end(Event event) {
         return ActionOrder.side(event.resource(), event.task());
     }
 
+    /// Returns the flags that implement an ordering of this force. [OrderFlag] describes the effect of each. A mandatory
+    /// ordering blocks `then` (`GATE`) only if `first` brings a resource up: a resource can't run without its dependency.
     static OrderFlags flags(Force force, TaskName firstTask) {
         return switch (force) {
             case MANDATORY -> {

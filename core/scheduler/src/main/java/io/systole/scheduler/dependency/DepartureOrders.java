@@ -31,8 +31,8 @@ record DepartureOrders(
         ServingInstances serving,
         InstanceHandover handover,
         MinimumOrders minima) {
-    /// Adds the orders for one dependant. The dependant can't migrate live if it needs the same instance on its source and its
-    /// target, and that instance can't run on both nodes at once.
+    /// Adds the orders for one dependant. `pair` is the stop direction of an ordering, so the dependant's event comes
+    /// first.
     void add(Ordering.Pair pair, Event dependant, Event supplier) {
         OrderFlags flags = ConstraintOrders.flags(pair.force(), dependant.task());
         if (!(dependant.resource() instanceof Primitive user) || !situation.of(user).isActive()) {
@@ -40,28 +40,32 @@ record DepartureOrders(
             return;
         }
         var minimum = minima.mirroredBy(pair);
+        // With `on-move=keep` the dependant keeps running, so no instance has to wait for it.
         if (minimum.filter(it -> minima.isKept(it, user)).isPresent()) return;
         if (supplier.task().equals(Task.DEMOTE)) precedeRecoveries(dependant, supplier.resource());
         ServedBy servedBy =
                 minimum.map(it -> minima.servedBy(it, user))
                         .orElseGet(() -> serving.servedBy(supplier, user));
-        var leaving =
+        var usedNow =
                 serving.now(supplier.resource(), supplier.task(), situation.of(user).active());
-        if (servedBy == ServedBy.ALL || (servedBy == ServedBy.NOTHING && leaving.isEmpty())) {
+        if (servedBy == ServedBy.ALL || (servedBy == ServedBy.NOTHING && usedNow.isEmpty())) {
             orders.add(dependant, supplier, flags);
             return;
         }
-        var arriving =
+        var usedOnTarget =
                 servedBy == ServedBy.NOTHING
                         ? Set.<Primitive>of()
                         : serving.afterTransition(
                                 supplier.resource(),
                                 supplier.task(),
                                 assignment.node(user).orElseThrow());
-        var bothEnds =
+        // A live migration needs an overlap: the supplier is up on source and target at once.
+        // Without an overlap the constraint's own flags apply, which can prevent the live
+        // migration.
+        var flagsWithoutOverlap =
                 flags.has(OrderFlag.PULLS_FIRST) ? flags.with(OrderFlag.LEAVES_FIRST) : flags;
-        boolean startsAfterOthers = startsAfterOthers(supplier, arriving);
-        for (Primitive server : leaving) {
+        boolean startsAfterOthers = startsAfterOthers(supplier, usedOnTarget);
+        for (Primitive server : usedNow) {
             // A failed instance can't be kept running. So a dependant that stays on its node
             // restarts, and then uses another instance.
             boolean restarts =
@@ -79,11 +83,15 @@ record DepartureOrders(
                         new Event(user, dependant.task().inverse().orElseThrow()),
                         OrderFlag.PLAIN,
                         OrderFlag.PULLS_THEN);
-            boolean servesOnTarget =
+            // There is no overlap if the target's instance comes up only after this one has
+            // stopped, for example because it is the same instance.
+            boolean lacksOverlap =
                     startsAfterOthers
-                            || (arriving.contains(server) && !handover.startsBeforeStop(server));
-            if (servesOnTarget && servedBy == ServedBy.OTHER_NODES) continue;
-            if (!servesOnTarget && supplier.resource() instanceof Clone)
+                            || (usedOnTarget.contains(server) && !handover.startsBeforeStop(server));
+            // Instances on other nodes stay up and serve the dependant, so this one need not wait.
+            if (lacksOverlap && servedBy == ServedBy.OTHER_NODES) continue;
+            // If the instance migrates away, too, it leaves only after the dependant has arrived.
+            if (!lacksOverlap && supplier.resource() instanceof Clone)
                 orders.add(
                         new Event(user, Task.MIGRATE_FROM),
                         new Event(server, Task.MIGRATE_TO),
@@ -91,8 +99,8 @@ record DepartureOrders(
             orders.add(
                     dependant,
                     new Event(server, supplier.task()),
-                    servesOnTarget
-                            ? bothEnds
+                    lacksOverlap
+                            ? flagsWithoutOverlap
                             : EventOrders.withYield(
                                     OrderFlags.of(OrderFlag.PLAIN, OrderFlag.LEAVES_FIRST), pair));
         }
@@ -109,10 +117,10 @@ record DepartureOrders(
     }
 
     /// Whether an instance on the target can start only after others have stopped.
-    private boolean startsAfterOthers(Event supplier, Set<Primitive> arriving) {
+    private boolean startsAfterOthers(Event supplier, Set<Primitive> usedOnTarget) {
         if (!(supplier.resource() instanceof Clone clone) || handover.needsNoSequence(clone))
             return false;
-        for (Primitive server : arriving) if (!serving.isUp(server, supplier.task())) return true;
+        for (Primitive server : usedOnTarget) if (!serving.isUp(server, supplier.task())) return true;
         return false;
     }
 }

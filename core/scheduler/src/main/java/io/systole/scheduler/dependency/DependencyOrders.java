@@ -66,12 +66,14 @@ final class DependencyOrders {
         }
     }
 
+    /// Passes the ordering to the rule that applies. If both events bring resources up, `then` is the dependant. If both
+    /// take resources down, `first` is the dependant. Any other ordering keeps its usual meaning.
     private void add(Ordering.Pair pair) {
         Event first = pair.first();
         Event then = pair.then();
-        var remaining = keptDuringMove.flags(pair);
-        if (remaining.isPresent()) {
-            orders.add(first, then, remaining.get());
+        var weakened = keptDuringMove.flags(pair);
+        if (weakened.isPresent()) {
+            orders.add(first, then, weakened.get());
         } else if (isBundled(first.resource()) || isBundled(then.resource())) {
             addForBundle(pair);
         } else if (pair.force() == Force.LEAVE_BEFORE_COME) {
@@ -87,6 +89,8 @@ final class DependencyOrders {
         }
     }
 
+    /// Adds an ordering that involves a bundle. A running dependant outside the bundle is ordered only against the replica
+    /// that it relies on. Without such a replica, it is ordered against the whole bundle.
     private void addForBundle(Ordering.Pair pair) {
         Event first = pair.first();
         Event then = pair.then();

@@ -58,35 +58,37 @@ final class MinimumOrders {
     /// Adds the orders of one constraint. If enough instances stay up, a running dependant waits only for an instance that starts
     /// on its target. If the ordering is optional, a running dependant keeps running even without the minimum.
     void add(Ordering.AtLeast ordering) {
-        var waiting = new ArrayList<Event>();
+        // These dependants wait for the gate: a pseudo-action that needs the minimum of instances.
+        var behindGate = new ArrayList<Event>();
+        // These dependants have `on-move=keep`, and get only optional orders.
         var kept = new ArrayList<Event>();
         boolean needsRollingRestart = false;
         for (Event then : ordering.thens()) {
             for (Event dependant : orders.dependants(then)) {
-                boolean relies =
+                boolean reliesOnRunningInstances =
                         dependant.resource() instanceof Primitive user
                                 && situation.of(user).isActive()
                                 && (ordering.force() != Force.MANDATORY
                                         || servedBy(ordering, user) != ServedBy.ALL);
-                if (relies) awaitInstanceOnTarget(ordering, dependant);
+                if (reliesOnRunningInstances) awaitInstanceOnTarget(ordering, dependant);
                 else if (keptDuringMove.isKept(ordering, dependant.resource())) kept.add(dependant);
-                else waiting.add(dependant);
-                if (!relies || enoughStayUp(ordering)) continue;
+                else behindGate.add(dependant);
+                if (!reliesOnRunningInstances || enoughStayUp(ordering)) continue;
                 needsRollingRestart = true;
                 // The instances restart in turn, so the dependant's start has to wait for an
                 // instance that stays up.
                 if (ordering.force() == Force.MANDATORY
-                        && movesByRestart((Primitive) dependant.resource())) waiting.add(dependant);
+                        && movesByRestart((Primitive) dependant.resource())) behindGate.add(dependant);
             }
         }
         if (needsRollingRestart) rollingRestart.add(ordering);
-        if (!waiting.isEmpty())
+        if (!behindGate.isEmpty())
             ConstraintOrders.addGate(
                     orders.draft(),
                     ordering,
                     ordering.firsts().stream().map(this::unplacedMemberOrSelf).toList(),
-                    waiting);
-        for (Event dependant : waiting)
+                    behindGate);
+        for (Event dependant : behindGate)
             for (Event first : ordering.firsts()) orders.awaitEnd(first, dependant);
         for (Event dependant : kept)
             for (Event first : ordering.firsts()) orders.add(first, dependant, OrderFlag.PLAIN);
@@ -108,6 +110,7 @@ final class MinimumOrders {
                 .orElse(first);
     }
 
+    /// Makes a dependant that changes its node wait for the clone instances that come up on, or move to, its target.
     private void awaitInstanceOnTarget(Ordering.AtLeast ordering, Event dependant) {
         Primitive user = (Primitive) dependant.resource();
         var to = assignment.node(user);
@@ -126,6 +129,8 @@ final class MinimumOrders {
         }
     }
 
+    /// Returns what the dependant uses during the transition: instances on any node if the minimum stays up all the time,
+    /// otherwise the whole supplier.
     ServedBy servedBy(Ordering.AtLeast ordering, Primitive user) {
         if (assignment.node(user).isEmpty()) return ServedBy.NOTHING;
         return enoughStayUp(ordering) || rollingRestart.meetsMinimum(ordering)
@@ -145,12 +150,12 @@ final class MinimumOrders {
     Optional<Ordering.AtLeast> mirroredBy(Ordering.Pair inverse) {
         return byConstraint.getOrDefault(inverse.constraintId(), List.of()).stream()
                 .filter(it ->
-                        names(it.thens(), inverse.first().resource())
-                                && names(it.firsts(), inverse.then().resource()))
+                        mentions(it.thens(), inverse.first().resource())
+                                && mentions(it.firsts(), inverse.then().resource()))
                 .findFirst();
     }
 
-    private static boolean names(List<Event> events, Resource resource) {
+    private static boolean mentions(List<Event> events, Resource resource) {
         return events.stream().map(Event::resource).anyMatch(resource::includes);
     }
 }

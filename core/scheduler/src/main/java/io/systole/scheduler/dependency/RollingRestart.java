@@ -34,6 +34,8 @@ record RollingRestart(
         var movers = movers(ordering);
         int spare = spare(ordering, movers);
         if (spare <= 0) return;
+        // Each mover stops only after the mover `spare` places before it has started again. So at
+        // most `spare` movers are down at once.
         for (int i = 0; i + spare < movers.size(); i++)
             draft.order(
                     ActionOrder.side(movers.get(i), Task.START),

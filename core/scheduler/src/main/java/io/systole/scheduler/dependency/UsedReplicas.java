@@ -38,6 +38,7 @@ record UsedReplicas(Situation situation, Assignment assignment) {
                 .orElse(List.of());
     }
 
+    /// Translates a task of the whole bundle into the events of one replica's parts.
     private static List<Event> operations(Bundle.Replica replica, TaskName task) {
         boolean comesUp = task.equals(Task.START) || task.equals(Task.PROMOTE);
         var operations = new ArrayList<Event>();
@@ -60,6 +61,7 @@ record UsedReplicas(Situation situation, Assignment assignment) {
                 .toList();
     }
 
+    /// Whether the dependant is not interrupted by its own placement: it stays on its node, or can migrate live.
     private boolean keepsRunning(Primitive user) {
         var activity = situation.of(user);
         return stays(user)
@@ -75,6 +77,7 @@ record UsedReplicas(Situation situation, Assignment assignment) {
         return situation.of(replica.container()).active().contains(node);
     }
 
+    /// Whether all parts of the replica stay up on their node, and its instance stays promoted if the task requires that.
     private boolean lasts(Bundle.Replica replica, TaskName task) {
         return parts(replica).stream().allMatch(this::stays)
                 && (!needsPromotion(task)

@@ -24,7 +24,8 @@ public sealed interface Difference {
     record RestartNeeded(Primitive resource, TaskName task, Interval interval)
             implements Difference {}
 
-    /// The resource would have to be restarted, but keeps running if its node finds it running with the new parameters.
+    /// The parameters have changed, and the resource has `on-change=keep`. A *change monitor* is due: a one-time monitor
+    /// with the new parameters. If it finds the resource running, there is no restart. [KeptChanges] describes all steps.
     ///
     /// @param question the number of the attempt, from 1
     record CheckNeeded(Primitive resource, Node node, int question) implements Difference {}
@@ -38,8 +39,8 @@ public sealed interface Difference {
     record Inconclusive(Primitive resource, Node node, InconclusiveChange doubt)
             implements Difference {}
 
-    /// Cancels the confirmation monitor of an [InconclusiveChange] that is no longer needed. The history has only a failure of
-    /// this monitor, and no regular entry.
+    /// Cancels the recurring monitor that was started to settle an [InconclusiveChange], and is no longer needed. It
+    /// differs from a plain [Cancel] in that the history has only a failure of this monitor, and no regular entry.
     record FailedConfirmation(Cancel cancel) implements Difference {
         @Override
         public Primitive resource() {

@@ -29,7 +29,7 @@ public final class Drift {
     private final List<DeferredComparison> deferredComparisons;
     private final Set<Resource> agentChanged;
     private final Set<Resource> replaced = new HashSet<>();
-    private final Set<Resource> unchecked = new HashSet<>();
+    private final Set<Resource> awaitingChangeMonitor = new HashSet<>();
 
     private Drift(
             ReloadOrRestart comparison,
@@ -44,7 +44,7 @@ public final class Drift {
             if (difference instanceof Difference.Replaced
                     || difference instanceof Difference.Inconclusive)
                 replaced.add(difference.resource());
-            if (difference instanceof Difference.CheckNeeded) unchecked.add(difference.resource());
+            if (difference instanceof Difference.CheckNeeded) awaitingChangeMonitor.add(difference.resource());
         }
     }
 
@@ -74,9 +74,10 @@ public final class Drift {
         return replaced.contains(resource);
     }
 
-    /// Whether no node has found the resource running with its new parameters yet.
+    /// Whether the resource has `on-change=keep`, and a monitor has yet to test whether it runs with its changed
+    /// parameters.
     public boolean needsChangeMonitor(Primitive resource) {
-        return unchecked.contains(resource);
+        return awaitingChangeMonitor.contains(resource);
     }
 
     /// Returns the comparisons that can be made only after containers have been placed.

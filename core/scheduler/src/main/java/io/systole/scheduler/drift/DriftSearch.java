@@ -31,14 +31,14 @@ final class DriftSearch {
     private final List<Difference> differences = new ArrayList<>();
     private final List<DeferredComparison> deferredComparisons = new ArrayList<>();
     private final Set<Resource> agentChanged = new HashSet<>();
-    private final IdentityHashMap<ResourceHistory, OperationHistory> read;
+    private final IdentityHashMap<ResourceHistory, OperationHistory> parsedHistories;
 
     DriftSearch(Situation situation, ReloadOrRestart comparison) {
         this.situation = situation;
         this.comparison = comparison;
         this.keptChanges = new KeptChanges(situation);
-        this.read = new IdentityHashMap<>(situation.histories().size());
-        for (OperationHistory history : situation.histories()) read.put(history.record(), history);
+        this.parsedHistories = new IdentityHashMap<>(situation.histories().size());
+        for (OperationHistory history : situation.histories()) parsedHistories.put(history.record(), history);
     }
 
     List<Difference> differences() {
@@ -59,15 +59,15 @@ final class DriftSearch {
                     new DeferredComparison.OfFailure(
                             check.connection(), check.node(), check.lastFailure()));
         }
-        var states = states();
+        var states = statesByName();
         for (Node node : situation.inventory().nodes()) {
             var condition = situation.of(node);
-            var state = states.get(folded(node.name().value()));
-            boolean able = condition.maintenance() || condition.isUsable();
+            var state = states.get(lowerCase(node.name().value()));
+            boolean isComparable = condition.maintenance() || condition.isUsable();
             if (state == null) continue;
             for (ResourceHistory history : state.resources()) {
                 if (history.entries().isEmpty()) continue;
-                if (able) search(node, history);
+                if (isComparable) search(node, history);
                 else if (condition.isClean()) searchBeforeLeaving(node, history);
             }
         }
@@ -81,33 +81,35 @@ final class DriftSearch {
                 searchEntries(resource, history);
     }
 
-    private Map<String, NodeState> states() {
+    private Map<String, NodeState> statesByName() {
         var states = new HashMap<String, NodeState>();
         for (NodeState state : situation.inventory().cib().status().nodes()) {
-            state.name().ifPresent(name -> states.putIfAbsent(folded(name), state));
+            state.name().ifPresent(name -> states.putIfAbsent(lowerCase(name), state));
         }
         return states;
     }
 
-    private static String folded(String name) {
+    private static String lowerCase(String name) {
         return name.toLowerCase(Locale.ROOT);
     }
 
+    /// Compares one history with the configuration. As in Pacemaker, the history of a removed resource is deleted, unless
+    /// the resource is a surplus instance of an anonymous clone.
     private void search(Node node, ResourceHistory history) {
         var agent = history.agent();
         for (Primitive resource : situation.knownAs(history.id())) {
             if (resource.isRemoved()) {
-                boolean oneOfMany = resource.top() instanceof Clone clone && !clone.isUnique();
-                if (!oneOfMany) cleanUp(resource, node);
+                boolean isAnonymousInstance = resource.top() instanceof Clone clone && !clone.isUnique();
+                if (!isAnonymousInstance) cleanUp(resource, node);
                 continue;
             }
             boolean active = situation.of(resource).active().contains(node);
-            if (!agent.equals(resource.agent())) noteAgent(resource, node, active);
+            if (!agent.equals(resource.agent())) addAgentChange(resource, node, active);
             if (active) searchEntries(resource, history);
         }
     }
 
-    private void noteAgent(Primitive resource, Node node, boolean active) {
+    private void addAgentChange(Primitive resource, Node node, boolean active) {
         if (resource.isFenceDevice()) {
             differences.add(new Difference.Unfence(resource, node, "Device definition changed"));
         }
@@ -118,13 +120,16 @@ final class DriftSearch {
         cleanUp(resource, node);
     }
 
+    /// Requests the deletion of the node's history of the resource. As in Pacemaker, the history is kept if the resource
+    /// has failed, or the node is offline or unclean.
     private void cleanUp(Primitive resource, Node node) {
         if (situation.of(resource).failed() || !situation.of(node).isClean()) return;
         differences.add(new Difference.CleanUp(resource, node));
     }
 
     private void searchEntries(Primitive resource, ResourceHistory record) {
-        var history = read.get(record);
+        var history = parsedHistories.get(record);
+        // A resource that was stopped after its last start has no parameters in effect there.
         if (history == null || history.startIndex() < history.stopIndex()) return;
         differences.addAll(
                 keptChanges.differences(
@@ -145,6 +150,7 @@ final class DriftSearch {
         return situation.of(resource).maintenance() || situation.of(node).maintenance();
     }
 
+    /// Whether the entry of this one-time operation shows the parameters with which the resource runs.
     private static boolean setsParameters(HistoryEntry entry) {
         return switch (TaskName.of(entry.task().toString().toLowerCase(Locale.ROOT))) {
             case Task.MONITOR, Task.START, Task.PROMOTE, Task.MIGRATE_FROM -> true;
@@ -152,6 +158,11 @@ final class DriftSearch {
         };
     }
 
+    /// Returns the entry's differences. If the parameters depend on where a bundle's container is placed, records a
+    /// [DeferredComparison] instead, and returns none.
+    ///
+    /// @param rescheduled the operation must be run again although nothing has changed, for example because its failure has
+    ///     expired
     private List<Difference> compare(
             Primitive resource, Node node, HistoryEntry entry, boolean rescheduled) {
         var found = new ArrayList<Difference>(0);

@@ -18,8 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Implements `on-change=keep`: replaces the restart after a parameter change by a [ChangeMonitor], and evaluates its result. If
-/// that result is inconclusive, a recurring *confirmation* monitor follows ([InconclusiveChange]).
+/// Implements `on-change=keep`, which avoids the restart after a parameter change. The steps span several transitions:
+///
+/// - A [ChangeMonitor] tests whether the agent finds the resource running with the new parameters. If so, the change is
+///   kept.
+/// - A change monitor that times out is repeated, up to three attempts in all.
+/// - If it does not find a VM, the agent may have failed before it looked. A recurring *confirmation* monitor then decides
+///   ([InconclusiveChange]).
+/// - In all other cases the resource counts as replaced, and is restarted.
 public final class KeptChanges {
     private static final int MAX_ATTEMPTS = 3;
 
@@ -29,6 +35,9 @@ public final class KeptChanges {
         this.situation = situation;
     }
 
+    /// Returns the differences of one history, with a restart replaced by the next step of `on-change=keep` where that
+    /// applies.
+    ///
     /// @param compare returns the differences of one entry by Pacemaker's rules
     List<Difference> differences(
             Primitive resource,
@@ -36,6 +45,8 @@ public final class KeptChanges {
             Function<HistoryEntry, List<Difference>> compare) {
         Node node = history.node();
         List<HistoryEntry> entries = history.sinceStart();
+        // The answer is the newest entry that has tested the changed parameters. It supersedes the
+        // one-time operations before it, which still have the former parameters.
         int answerIndex = entries.size() - 1;
         while (answerIndex >= 0 && !isAnswer(entries.get(answerIndex))) answerIndex--;
         var found = new ArrayList<Difference>(0);
@@ -57,6 +68,8 @@ public final class KeptChanges {
         }
         HistoryEntry answer = entries.get(answerIndex);
         int attempt = ChangeMonitor.attemptOf(answer);
+        // The change is accepted. A reminder only passes the parameters to the host, and can't
+        // reject them.
         if (attempt == ChangeMonitor.REMINDER || ChangeMonitor.confirms(answer)) {
             found.addAll(endOfConfirmation(resource, history));
             return found;
@@ -64,6 +77,8 @@ public final class KeptChanges {
         if (answer.isPending()) return List.of(monitorOrReplace(resource, node, attempt));
         if (answer.status() == ExecutionStatus.TIMED_OUT.code())
             return List.of(monitorOrReplace(resource, node, attempt + 1));
+        // The change monitor has not found the resource. If the confirmation has found it since
+        // (WITHDRAWN), the change monitor is repeated.
         return List.of(
                 situation
                         .of(resource)
@@ -107,6 +122,7 @@ public final class KeptChanges {
         return steps;
     }
 
+    /// Requests this attempt of the change monitor if it is allowed; otherwise the resource counts as replaced.
     private Difference monitorOrReplace(Primitive resource, Node node, int attempt) {
         return attempt <= MAX_ATTEMPTS && mayKeep(resource) && !namesGuestOfAnother(resource, node)
                 ? new Difference.CheckNeeded(resource, node, attempt)
@@ -145,7 +161,8 @@ public final class KeptChanges {
                 && !activity.startPending();
     }
 
-    /// Whether a change monitor has no side effects, whatever it finds.
+    /// Whether a change monitor has no side effects, whatever it finds. It must not overwrite the new definition file with
+    /// that of the running guest (`sync_config_on_stop`), and its failure must not make SBD reset the host.
     public static boolean isMonitorHarmless(Situation situation, Primitive resource, Node node) {
         var inventory = situation.inventory();
         return !resource.agent()

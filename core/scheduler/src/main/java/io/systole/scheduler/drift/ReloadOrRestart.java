@@ -39,6 +39,9 @@ final class ReloadOrRestart {
     }
 
     /// Adds the entry's differences to `found`. If the operation has changed, also requests that any fail count is cleared.
+    ///
+    /// @param rescheduled the operation must be run again although nothing has changed
+    /// @param address for the connection of a bundle, the name of the container's host; otherwise empty
     void judge(
             Primitive resource,
             Node node,
@@ -46,7 +49,7 @@ final class ReloadOrRestart {
             boolean rescheduled,
             Optional<String> address,
             List<Difference> found) {
-        if (hasChanged(resource, node, entry, rescheduled, address, found)
+        if (addDifferences(resource, node, entry, rescheduled, address, found)
                 && situation.ownFailCount(resource, node) > 0) {
             found.add(clear(resource, node, "action definition changed"));
         }
@@ -65,6 +68,8 @@ final class ReloadOrRestart {
         }
     }
 
+    /// Requests that the fail count is cleared. For a remote connection with a `reconnect_interval`, any fencing of the
+    /// remote node comes first, as in Pacemaker.
     private Difference.ClearFailures clear(Primitive resource, Node node, String reason) {
         boolean afterFencing =
                 resource.options().reconnectInterval().isPresent()
@@ -73,7 +78,8 @@ final class ReloadOrRestart {
         return new Difference.ClearFailures(resource, node, reason, remote);
     }
 
-    private boolean hasChanged(
+    /// Adds to `found` what resolves a change of the operation, and returns whether the operation has changed.
+    private boolean addDifferences(
             Primitive resource,
             Node node,
             HistoryEntry entry,
@@ -100,6 +106,8 @@ final class ReloadOrRestart {
             found.add(new Difference.Reschedule(resource, node, entry.task(), entry.interval()));
             unfence(resource, node, "Device parameters changed (reschedule)", found);
         } else if (entry.attribute("op-restart-digest").isPresent()) {
+            // This digest covers the parameters that need a restart. It has not changed, so the
+            // agent can reload the others.
             unfence(resource, node, "Device parameters changed (reload)", found);
             reload(resource, node, found);
         } else {

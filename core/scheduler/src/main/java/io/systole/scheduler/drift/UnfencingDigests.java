@@ -11,9 +11,10 @@ import java.util.List;
 
 /// Compares the parameter digests of the fence devices that unfence a node with those recorded at its last unfencing.
 public final class UnfencingDigests {
-    /// Not a real operation.
+    /// The task for which the digests are calculated, as in Pacemaker. It is not a real operation.
     private static final TaskName TASK = TaskName.of("stonith-on");
 
+    /// The node attributes that hold the digests of the last unfencing: of all parameters, and of all but secrets.
     private static final String ALL = "#digests-all";
     private static final String SECURE = "#digests-secure";
 
@@ -29,6 +30,8 @@ public final class UnfencingDigests {
         }
     }
 
+    /// A fence device whose digest differs from the recorded one.
+    ///
     /// @param now         device and digest, as they would be recorded now
     /// @param onlySecrets only secrets differ, so nothing is done
     public record Change(Primitive device, String now, boolean onlySecrets) {}
@@ -75,6 +78,7 @@ public final class UnfencingDigests {
         return new Summary(all.toString(), secure.toString(), List.copyOf(changes));
     }
 
+    /// Whether the node attribute has the device's digest, in the form of either the current or an older Pacemaker release.
     private static boolean isRecorded(
             Node node, String attribute, String device, ParameterDigest.Either digest) {
         return node.attribute(attribute)

@@ -18,6 +18,8 @@ import java.util.List;
 
 /// Applies the fencing of a node to the resources' actions: stops and demotions on that node become pseudo-actions. Starts with
 /// `requires=fencing`, on any node, wait for the fencing.
+///
+/// `draft.order(side(a), side(b), …)` puts `a` before `b`; each [OrderFlag] says what else that implies.
 final class FencingConsequences {
     private final PlanDraft draft;
     private final Situation situation;
@@ -48,8 +50,10 @@ final class FencingConsequences {
             if (action.prerequisite() == Prerequisite.FENCING) {
                 draft.order(side(fence), side(action), OrderFlag.PLAIN);
             } else if (action.prerequisite() == Prerequisite.QUORUM && action.is(Task.START)) {
+                // This start needs no fencing in general. But without a probe result from the
+                // node, the resource may still be running there.
                 boolean mayRunThere = assignment.isAllowed(resource, node);
-                if (mayRunThere && !isKnown(resource, node))
+                if (mayRunThere && !hasKnownStateOn(resource, node))
                     draft.order(side(fence), side(action), OrderFlag.PLAIN, OrderFlag.GATE);
             }
         }
@@ -61,7 +65,9 @@ final class FencingConsequences {
         return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
     }
 
-    private boolean isKnown(Primitive resource, Node node) {
+    /// Whether the node's history shows the state of the resource. For an anonymous instance, its parent's state counts,
+    /// too.
+    private boolean hasKnownStateOn(Primitive resource, Node node) {
         if (situation.of(resource).knownOn().contains(node)) return true;
         return !resource.isUnique()
                 && resource.parent()
@@ -70,7 +76,7 @@ final class FencingConsequences {
     }
 
     /// Whether a stop or demotion that the fencing replaces has to wait for the fencing.
-    private static boolean isOrdered(Primitive resource, Node node) {
+    private static boolean waitsForFencing(Primitive resource, Node node) {
         return resource.options().requires().needsFencing() || node.isGuest();
     }
 
@@ -78,11 +84,13 @@ final class FencingConsequences {
         for (Action stop : draft.assignAndFindOn(resource, Task.STOP, node)) {
             stop.setPseudo(true);
             stop.setRunnable(true);
-            if (isOrdered(resource, node)) delayStop(stop, resource, fence);
+            if (waitsForFencing(resource, node)) delayStop(stop, resource, fence);
             Notifications.planAfterFencing(planning, resource, node, fence);
         }
     }
 
+    /// Orders the implied stop after the fencing, and also the stop of the whole group or clone. As in Pacemaker, a part of
+    /// a bundle gets no order of its own.
     private void delayStop(Action stop, Primitive resource, Action fence) {
         if (!resource.isBundled()) draft.order(side(fence), side(stop), OrderFlag.CLUSTER_MADE);
         draft.newest(resource.top(), Task.STOP)
@@ -97,7 +105,7 @@ final class FencingConsequences {
         for (Action demote : draft.assignAndFindOn(resource, Task.DEMOTE, node)) {
             demote.setPseudo(true);
             demote.setRunnable(true);
-            if (isOrdered(resource, node) && !resource.isBundled()) {
+            if (waitsForFencing(resource, node) && !resource.isBundled()) {
                 draft.order(side(fence), side(demote), OrderFlag.CLUSTER_MADE, OrderFlag.PLAIN);
             }
         }

@@ -48,6 +48,7 @@ public final class FencingPlanner {
     }
 
     private void plan() {
+        // As in Pacemaker, no node is fenced if no resource is managed.
         boolean anyManaged = anyManaged();
         Optional<Action> dcDown = Optional.empty();
         var fencings = new ArrayList<Action>();
@@ -146,6 +147,8 @@ public final class FencingPlanner {
         reset.setRunnable(true);
         var stops = launcher.map(this::stopsOf).orElse(List.of());
         for (Action stop : stops) {
+            // If the fencing of the VM's host replaces the stop, the guest node waits for that
+            // fencing.
             boolean isImplied = stop.isPseudo() && stop.node().isPresent();
             Action first = isImplied ? fencingRequests.fencing(stop.node().get()) : stop;
             // The node counts as fenced only if the stop can run, and whenever the stop happens.
@@ -171,6 +174,7 @@ public final class FencingPlanner {
         Action shutdown =
                 draft.clusterAction("do_shutdown-" + node.name(), Task.SHUTDOWN, Optional.of(node));
         shutdown.require();
+        // The controller does not wait for a result of this step.
         shutdown.setMeta("op_no_wait", "true");
         for (Action stop : List.copyOf(draft.actions())) {
             if (!stop.is(Task.STOP) || !stop.isOn(node) || stop.resource().isEmpty()) continue;

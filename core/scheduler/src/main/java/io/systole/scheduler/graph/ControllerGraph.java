@@ -23,7 +23,7 @@ public final class ControllerGraph {
     private static final Duration SOON = Duration.ofSeconds(2);
 
     private final String featureSet;
-    private final Map<Integer, Integer> numbers = new LinkedHashMap<>();
+    private final Map<Integer, Integer> numbersWithNotes = new LinkedHashMap<>();
 
     private ControllerGraph(String featureSet) {
         this.featureSet = featureSet;
@@ -66,7 +66,7 @@ public final class ControllerGraph {
         header.put("transition_id", Integer.toString(transition));
         // The name of `fencing-timeout` until Pacemaker 3.0.1.
         header.put("stonith-timeout", header.getOrDefault("fencing-timeout", "60s"));
-        for (Step step : graph.stepsById().values()) numbers.put(step.id(), step.idWithNotes());
+        for (Step step : graph.stepsById().values()) numbersWithNotes.put(step.id(), step.idWithNotes());
         List<Synapse> synapses = graph.synapses().stream().map(this::translate).toList();
         return new TransitionGraph(
                 header, synapses, graph.hopeless().stream().map(this::translate).toList());
@@ -87,6 +87,6 @@ public final class ControllerGraph {
     }
 
     private int numberOf(int id) {
-        return numbers.getOrDefault(id, id);
+        return numbersWithNotes.getOrDefault(id, id);
     }
 }

@@ -63,11 +63,14 @@ public final class GraphDiagramWriter {
         boolean taken = input.isTaken();
         if (input.isDisabled() && !taken) return;
         boolean bothShown = shown.get(first.id()) && shown.get(then.id());
+        // An order that is not in the graph is drawn only between visible boxes, and not if its
+        // only purpose is to free capacity.
         boolean drawn =
                 taken || (bothShown && !input.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET));
         arrows.add(new Arrow(first.id(), name(first), then.id(), name(then), taken, drawn));
     }
 
+    /// Returns the label of the action's box, in the format of the diagrams of `crm_simulate`.
     private String name(PlannedAction action) {
         String host =
                 action.node()

@@ -24,7 +24,7 @@ public final class GraphWriter {
     private final StepWriter steps;
     private final int priorityLimit;
     private final BitSet written = new BitSet();
-    private final BitSet accepted = new BitSet();
+    private final BitSet awaited = new BitSet();
     private final List<Synapse> synapses = new ArrayList<>();
 
     private GraphWriter(ActionPlan plan, Situation situation, Assignment assignment) {
@@ -51,6 +51,8 @@ public final class GraphWriter {
     private void write(PlannedAction action) {
         written.set(action.id());
         var before = new ArrayList<Integer>();
+        // Whether the action follows the resource's own `migrate_from`. Such a stop of a remote
+        // connection only cleans up, and does not take the remote node down.
         boolean arrives = false;
         for (PlannedInput input : plan.inputs(action)) {
             // As in Pacemaker, even a `migrate_from` that can't happen counts.
@@ -59,7 +61,7 @@ public final class GraphWriter {
                             && input.action().isOfSameResourceAs(action);
             if (!input.isTaken()) continue;
             before.add(input.action().id());
-            accepted.set(input.action().id());
+            awaited.set(input.action().id());
         }
         int priority =
                 Math.max(
@@ -72,7 +74,7 @@ public final class GraphWriter {
 
     /// Returns the steps that others wait for, but that are not in the graph.
     private List<Step> missingInputs() {
-        var missing = (BitSet) accepted.clone();
+        var missing = (BitSet) awaited.clone();
         missing.andNot(written);
         if (missing.isEmpty()) return List.of();
         var hopeless = new TreeMap<Integer, Step>();

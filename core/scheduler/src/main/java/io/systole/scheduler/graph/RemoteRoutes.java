@@ -19,7 +19,8 @@ final class RemoteRoutes {
         this.assignment = assignment;
     }
 
-    /// Returns the cluster node that has the connection to the remote node when the step runs.
+    /// Returns the cluster node that has the connection to the remote node when the step runs. If the connection moves,
+    /// steps that take resources down or migrate them use its old node, and all others its new node.
     Optional<Node> router(PlannedAction action) {
         Node node = action.node().orElseThrow();
         if (!node.isPacemakerRemote() || action.is(Task.FENCE) || node.connection().isEmpty())
@@ -29,9 +30,10 @@ final class RemoteRoutes {
         Optional<Node> later = assignment.node(connection);
         if (now.isEmpty()) return later;
         if (later.isEmpty() || now.equals(later)) return now;
+        // A connection whose migration is half done is already on its new node.
         boolean resumes =
                 connection.launcher().isEmpty() && situation.of(connection).halfDone().isPresent();
-        return goesBefore(taskOf(action)) && !resumes ? now : later;
+        return precedesMoveOfConnection(taskOf(action)) && !resumes ? now : later;
     }
 
     /// Returns the node on which the guest runs when the action happens.
@@ -48,13 +50,14 @@ final class RemoteRoutes {
         };
     }
 
+    /// Returns the action's task; for a notification, the task that it is about.
     private static TaskName taskOf(PlannedAction action) {
         boolean notifies = action.is(Task.NOTIFY) || action.is(Task.NOTIFIED);
         String subject = notifies ? action.meta().get("notify_operation") : null;
         return subject == null ? action.task() : TaskName.of(subject);
     }
 
-    private static boolean goesBefore(TaskName task) {
+    private static boolean precedesMoveOfConnection(TaskName task) {
         return switch (task) {
             case Task.CANCEL, Task.STOP, Task.DEMOTE, Task.MIGRATE_FROM, Task.MIGRATE_TO -> true;
             default -> false;

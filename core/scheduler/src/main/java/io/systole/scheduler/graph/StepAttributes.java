@@ -20,6 +20,8 @@ import java.util.TreeMap;
 /// Collects the attributes of a step in the transition graph: the resource's parameters and the `CRM_meta_*` attributes, sorted
 /// by name.
 final class StepAttributes {
+    /// The feature set of the Pacemaker release whose graphs are mirrored. [ControllerGraph] replaces it by the
+    /// controller's own.
     private static final String FEATURE_SET = "3.20.5";
 
     private final Situation situation;
@@ -85,6 +87,9 @@ final class StepAttributes {
                 : fallback;
     }
 
+    /// Adds a meta-attribute under its `CRM_meta_` name. As in Pacemaker, names with `#` or `:` are left out.
+    ///
+    /// @param overwrite whether the value replaces one that is already there
     private static void putMeta(
             Map<String, String> attributes, String name, String value, boolean overwrite) {
         if (name.indexOf('#') >= 0 || name.indexOf(':') >= 0) return;
@@ -139,16 +144,18 @@ final class StepAttributes {
         putMeta(attributes, "clone_max", Integer.toString(copies.max()), true);
         putMeta(attributes, "clone_node_max", Integer.toString(copies.perNode()), true);
         if (!clone.isPromotable()) return;
-        for (String legacy : new String[] {"promoted", "master"}) {
-            putMeta(attributes, legacy + "_max", Integer.toString(copies.promotedMax()), true);
+        // Older agents know only the names with "master".
+        for (String prefix : new String[] {"promoted", "master"}) {
+            putMeta(attributes, prefix + "_max", Integer.toString(copies.promotedMax()), true);
             putMeta(
                     attributes,
-                    legacy + "_node_max",
+                    prefix + "_node_max",
                     Integer.toString(copies.promotedPerNode()),
                     true);
         }
     }
 
+    /// For a step on a guest node, adds the host on which that guest runs.
     private void addHost(PlannedAction action, Map<String, String> attributes) {
         var host = routes.physicalHost(action);
         if (host.isEmpty()) return;

@@ -55,6 +55,7 @@ final class StepWriter {
                 action.is(Task.MAINTENANCE_NODES) ? maintenance() : new LinkedHashMap<>());
     }
 
+    /// Returns the new maintenance mode of each remote or guest node whose recorded mode differs, by node id.
     private SequencedMap<String, Boolean> maintenance() {
         var changes = new LinkedHashMap<String, Boolean>();
         for (Node node : situation.inventory().nodes()) {
@@ -76,10 +77,12 @@ final class StepWriter {
         };
     }
 
+    /// Returns the resource's name in the histories, if that differs from its id, as it does for anonymous clone instances.
     private Optional<String> historyId(PlannedAction action) {
         return action.resource().flatMap(resource -> situation.of(resource).historyId());
     }
 
+    /// Returns the operation key as the executor knows it: `NAME_TASK_INTERVAL`, with the resource's name in the histories.
     private String executorKey(PlannedAction action) {
         var history = historyId(action);
         if (history.isEmpty()) return action.key();
@@ -100,6 +103,8 @@ final class StepWriter {
                 + action.intervalMillis();
     }
 
+    /// Returns the time since which `shutdown-lock` binds the resource to the step's node. As in Pacemaker, only the stop
+    /// carries that time while the node shuts down.
     private OptionalLong shutdownLock(PlannedAction action) {
         if (action.resource().isEmpty() || action.node().isEmpty()) return OptionalLong.empty();
         ResourceActivity.Lock lock = assignment.locks().get(action.resource().get());
@@ -109,6 +114,8 @@ final class StepWriter {
         return OptionalLong.of(lock.since());
     }
 
+    /// Returns the resource's `id` and `long-id` as Pacemaker writes them. An anonymous instance has an `id` without the
+    /// instance number, and a removed resource has the name from its history. Only these two kinds have a `long-id`.
     private Step.ResourceName resourceName(Primitive resource) {
         var agent = resource.agent();
         Optional<String> history = situation.of(resource).historyId();
@@ -128,7 +135,8 @@ final class StepWriter {
                 "primitive", id, longId, agent.standard(), agent.provider(), agent.type());
     }
 
-    /// Returns the ids of the nodes that the step is expected to bring down.
+    /// Returns the ids of the nodes that the step is expected to bring down. A fenced host takes its guest nodes with it.
+    /// The stop of a connection takes its remote node down, unless that stop only cleans up after a migration.
     private List<String> downed(PlannedAction action, boolean arrives) {
         if (action.node().isEmpty()) return List.of();
         Node node = action.node().get();

@@ -30,16 +30,18 @@ record ColocatedHolds(RunningResources running) {
                 new ColocatedHolds(review.running()).addTo(found.pins()), found.bans());
     }
 
+    /// Returns the placements, plus holds for the companions of each held resource, and for their companions in turn. The
+    /// first placement of a resource wins.
     List<FixedPlacement> addTo(Collection<? extends FixedPlacement> placements) {
         var all = new LinkedHashMap<Primitive, FixedPlacement>();
-        Deque<FixedPlacement> open = new ArrayDeque<>(placements);
-        while (!open.isEmpty()) {
-            FixedPlacement fixed = open.poll();
+        Deque<FixedPlacement> pending = new ArrayDeque<>(placements);
+        while (!pending.isEmpty()) {
+            FixedPlacement fixed = pending.poll();
             if (all.putIfAbsent(fixed.resource(), fixed) != null || !(fixed instanceof Hold hold))
                 continue;
             companions(hold)
                     .forEach((partner, rule) -> {
-                        if (!all.containsKey(partner)) open.add(holdWith(hold, partner, rule));
+                        if (!all.containsKey(partner)) pending.add(holdWith(hold, partner, rule));
                     });
         }
         return List.copyOf(all.values());

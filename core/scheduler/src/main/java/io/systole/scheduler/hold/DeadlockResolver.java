@@ -45,12 +45,15 @@ record DeadlockResolver(
                         if (isFree(member) && mayStay(member))
                             wanted.add(running.hold(member, HoldReason.Plain.BLOCKED_MOVE));
                 }
+                // Only ArrivalConflicts finds these; they are handled below.
                 case Deadlock.Conflict _ -> {}
             }
         }
         if (!wanted.isEmpty()) return wanted;
         var moving = new HashSet<Primitive>();
         for (var conflict : new ArrivalConflicts(analysis).find()) {
+            // If a resident has just got another placement, the next round shows whether the
+            // conflict remains.
             if (conflict.residents().stream().anyMatch(moving::contains)) continue;
             moveOrHold(List.of(conflict.arriving())).ifPresent(wanted::add);
             moving.add(conflict.arriving());
@@ -63,6 +66,7 @@ record DeadlockResolver(
         return running.canBeHeld(resource) && holds.of(resource).isEmpty();
     }
 
+    /// Whether none of the resource's nodes shuts down. A hold would keep such a node from shutting down.
     private boolean mayStay(Primitive resource) {
         return situation.of(resource).active().stream()
                 .noneMatch(node -> situation.of(node).shuttingDown());

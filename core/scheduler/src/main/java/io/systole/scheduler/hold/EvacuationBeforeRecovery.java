@@ -34,6 +34,8 @@ import java.util.Set;
 /// This applies only to VMs that would otherwise stay on the node, and can move alone. After a failed migration a VM avoids that
 /// target for a while. If there is no other target, the VM is stopped, because the recovery of a broken file system can't wait
 /// forever.
+///
+/// This is a [HoldPhase]. It has nothing to do with the evacuation of a node that is to be fenced.
 final class EvacuationBeforeRecovery {
     private final Situation situation;
     private final Assignment assignment;
@@ -79,7 +81,7 @@ final class EvacuationBeforeRecovery {
             stopped.getOrDefault(home, List.of()).stream()
                     .filter(instance -> uses(vm, instance))
                     .findFirst()
-                    .flatMap(instance -> move(vm, home, instance))
+                    .flatMap(instance -> reserveTarget(vm, home, instance))
                     .ifPresent(moves::add);
         }
         return moves;
@@ -121,7 +123,9 @@ final class EvacuationBeforeRecovery {
                 && constraintIndex.onMove(instance, vm) != OnMove.KEEP;
     }
 
-    private Optional<DirectedMove> move(Primitive vm, Node home, Primitive instance) {
+    /// Finds the most preferred node on which all clones that the VM uses stay healthy, and reserves the VM's capacity
+    /// there.
+    private Optional<DirectedMove> reserveTarget(Primitive vm, Node home, Primitive instance) {
         var used = clonesUsed(vm, home);
         for (Node node : assignment.preferredNodes(vm)) {
             if (node == home || !nodes.isOpen(vm, node)) continue;

@@ -46,8 +46,8 @@ final class NeededResources {
     private final Needs needs;
     private final ServingInstances serving;
     private final Map<Primitive, List<PlannedAction>> actions = new HashMap<>();
-    private final Map<Primitive, Hold> found = new LinkedHashMap<>();
-    private final ArrayDeque<Primitive> open = new ArrayDeque<>();
+    private final Map<Primitive, Hold> newHolds = new LinkedHashMap<>();
+    private final ArrayDeque<Primitive> toExamine = new ArrayDeque<>();
 
     private NeededResources(PlanReview review) {
         this.review = review;
@@ -64,56 +64,57 @@ final class NeededResources {
         return earlier.withFixedPlacements(new NeededResources(review).holds());
     }
 
+    /// Examines every primitive, and holds what it needs. A newly held resource stays, too, so it is examined again.
     private List<Hold> holds() {
         if (actions.keySet().stream().noneMatch(it -> goesDown(it, true))) return List.of();
         for (Resource resource : situation.inventory().all())
-            if (resource instanceof Primitive primitive) open.add(primitive);
-        while (!open.isEmpty()) {
-            Primitive user = open.poll();
-            Set<Node> nodes = remainsOn(user);
+            if (resource instanceof Primitive primitive) toExamine.add(primitive);
+        while (!toExamine.isEmpty()) {
+            Primitive dependant = toExamine.poll();
+            Set<Node> nodes = remainsOn(dependant);
             for (Node node : nodes)
-                for (Need need : needs.of(user))
-                    if (!need.whenPromoted() || staysPromoted(user))
-                        for (Primitive lost : lostOn(node, need)) hold(lost, user, node);
-            if (has(user, Task.MIGRATE_FROM)) {
-                holdInstancesElsewhere(user);
+                for (Need need : needs.of(dependant))
+                    if (!need.whenPromoted() || staysPromoted(dependant))
+                        for (Primitive lost : lostOn(node, need)) hold(lost, dependant, node);
+            if (isPlanned(dependant, Task.MIGRATE_FROM)) {
+                holdInstancesElsewhere(dependant);
                 // An ordering with a minimum also applies on the migration's target.
-                review.assignment().node(user).ifPresent(nodes::add);
+                review.assignment().node(dependant).ifPresent(nodes::add);
             }
             for (Node node : nodes)
-                for (var minimum : needs.minimumOrderingsOf(user))
+                for (var minimum : needs.minimumOrderingsOf(dependant))
                     for (Resource lost : toHoldForMinimum(minimum))
-                        lost.forEachPrimitive(part -> hold(part, user, node));
+                        lost.forEachPrimitive(part -> hold(part, dependant, node));
         }
-        return List.copyOf(found.values());
+        return List.copyOf(newHolds.values());
     }
 
     /// Holds the clone instance that a migrating resource uses on another node. Applies if the migration's source has no
     /// instance.
-    private void holdInstancesElsewhere(Primitive user) {
-        Node source = situation.currentNode(user).orElseThrow();
-        for (Need need : needs.of(user))
+    private void holdInstancesElsewhere(Primitive dependant) {
+        Node source = situation.currentNode(dependant).orElseThrow();
+        for (Need need : needs.of(dependant))
             if (need.resource() instanceof Clone && !need.whenPromoted())
                 for (Primitive lost : lostOn(source, need))
                     if (!situation.of(lost).active().contains(source))
-                        hold(lost, user, review.assignment().node(user).orElse(source));
+                        hold(lost, dependant, review.assignment().node(dependant).orElse(source));
     }
 
     /// Returns the nodes on which the resource runs or may run, except those on which the plan stops it.
-    private Set<Node> remainsOn(Primitive user) {
-        var activity = situation.of(user);
+    private Set<Node> remainsOn(Primitive dependant) {
+        var activity = situation.of(dependant);
         var nodes = new LinkedHashSet<>(activity.active());
         nodes.addAll(activity.migration().possibleNodes());
         nodes.removeIf(node -> !situation.of(node).isClean());
-        if (!found.containsKey(user))
-            for (PlannedAction action : actions.getOrDefault(user, List.of()))
+        if (!newHolds.containsKey(dependant))
+            for (PlannedAction action : actions.getOrDefault(dependant, List.of()))
                 if (action.is(Task.STOP)) action.node().ifPresent(nodes::remove);
         return nodes;
     }
 
-    private boolean staysPromoted(Primitive user) {
-        return situation.of(user).role() == Role.PROMOTED
-                && (found.containsKey(user) || !has(user, Task.DEMOTE));
+    private boolean staysPromoted(Primitive dependant) {
+        return situation.of(dependant).role() == Role.PROMOTED
+                && (newHolds.containsKey(dependant) || !isPlanned(dependant, Task.DEMOTE));
     }
 
     /// The parts of the needed resource that serve this node and would go down.
@@ -161,6 +162,7 @@ final class NeededResources {
     /// plan, because they can then move one after another.
     private List<Resource> toHoldForMinimum(Ordering.AtLeast ordering) {
         var leaving = new ArrayList<Resource>();
+        // The part of the minimum that the resources which stay up do not cover.
         int lacking = ordering.minimum();
         for (var first : ordering.firsts()) {
             boolean promoted = first.task().equals(Task.PROMOTE);
@@ -173,7 +175,7 @@ final class NeededResources {
         long moving =
                 leaving.stream()
                         .filter(it ->
-                                partsUp(it, false).stream().allMatch(part -> has(part, Task.START)))
+                                partsUp(it, false).stream().allMatch(part -> isPlanned(part, Task.START)))
                         .count();
         return lacking <= 0 || moving > lacking
                 ? List.of()
@@ -200,18 +202,21 @@ final class NeededResources {
         return up;
     }
 
+    /// Whether the plan interrupts the resource, and no new hold prevents that.
+    ///
+    /// @param fromPromoted whether a demotion counts, too
     private boolean goesDown(Primitive resource, boolean fromPromoted) {
-        return !found.containsKey(resource)
+        return !newHolds.containsKey(resource)
                 && (review.analysis().interrupts(resource)
-                        || (fromPromoted && has(resource, Task.DEMOTE)));
+                        || (fromPromoted && isPlanned(resource, Task.DEMOTE)));
     }
 
     private boolean comesBack(Primitive resource, Node node, Need need) {
-        return has(resource, need.promoted() ? Task.PROMOTE : Task.START)
+        return isPlanned(resource, need.promoted() ? Task.PROMOTE : Task.START)
                 && review.assignment().node(resource).filter(node::equals).isPresent();
     }
 
-    private boolean has(Primitive resource, Task task) {
+    private boolean isPlanned(Primitive resource, Task task) {
         return actions.getOrDefault(resource, List.of()).stream().anyMatch(it -> it.is(task));
     }
 
@@ -228,19 +233,19 @@ final class NeededResources {
     }
 
     /// Holds a needed resource. If an earlier round's hold was not enough, the new hold also exempts the resource from orderings.
-    private void hold(Primitive needed, Primitive user, Node node) {
+    private void hold(Primitive needed, Primitive dependant, Node node) {
         if (!review.running().isHealthy(needed) || review.running().mustStop(needed)) return;
         if (mustStopForRecovery(needed, new HashSet<>())) return;
         boolean isHeld = review.holds().holdOf(needed).isPresent();
 
         var strength = isHeld ? Strength.KEEP_RUNNING : Strength.KEEP_NODE;
         boolean arrives =
-                has(user, Task.MIGRATE_FROM)
-                        && review.assignment().node(user).equals(Optional.of(node));
+                isPlanned(dependant, Task.MIGRATE_FROM)
+                        && review.assignment().node(dependant).equals(Optional.of(node));
         var reason =
                 new HoldReason.NeededBy(
-                        user, node, situation.of(user).isLocationUncertain(), arrives);
-        found.put(needed, review.running().hold(needed, strength, reason));
-        open.add(needed);
+                        dependant, node, situation.of(dependant).isLocationUncertain(), arrives);
+        newHolds.put(needed, review.running().hold(needed, strength, reason));
+        toExamine.add(needed);
     }
 }

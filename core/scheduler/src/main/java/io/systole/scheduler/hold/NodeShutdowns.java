@@ -34,20 +34,20 @@ record NodeShutdowns(Situation situation) {
         var stuck = new ArrayList<Primitive>();
         Set<PlannedAction> possible = null;
         for (Node node : situation.inventory().nodes()) {
-            boolean leaves =
+            boolean isShuttingDown =
                     node.isClusterNode()
                             && situation.of(node).shuttingDown()
                             && situation.of(node).isClean();
-            if (!leaves || isWorthWaitingFor(node) || awaitsFitHost(node, holds)) continue;
-            if (possible == null) possible = possible(analysis);
+            if (!isShuttingDown || isWorthWaitingFor(node) || awaitsFitHost(node, holds)) continue;
+            if (possible == null) possible = runnableActions(analysis);
             for (Primitive resource : situation.runningOn(node))
-                if (isManaged(resource) && !leaves(resource, node, analysis.plan(), possible))
+                if (isManaged(resource) && !canLeave(resource, node, analysis.plan(), possible))
                     stuck.add(resource);
         }
         if (stuck.isEmpty()) return List.of();
-        var everywhere = bans(stuck);
-        var leaving = everywhere.stream().filter(it -> situation.of(it.node()).shuttingDown());
-        return Stream.of(everywhere, leaving.toList())
+        var everywhere = bansOnAllNodes(stuck);
+        var onLeavingNodes = everywhere.stream().filter(it -> situation.of(it.node()).shuttingDown());
+        return Stream.of(everywhere, onLeavingNodes.toList())
                 .map(bans -> holds.without(stuck).with(List.of(), bans))
                 .toList();
     }
@@ -72,13 +72,13 @@ record NodeShutdowns(Situation situation) {
         return activity.managed() && !activity.blocked() && !activity.maintenance();
     }
 
-    private static Set<PlannedAction> possible(ImpactAnalysis analysis) {
+    private static Set<PlannedAction> runnableActions(ImpactAnalysis analysis) {
         var possible = new HashSet<>(analysis.plan().chosen());
         possible.removeAll(analysis.stuckActions());
         return possible;
     }
 
-    private static boolean leaves(
+    private static boolean canLeave(
             Primitive resource, Node node, ActionPlan plan, Set<PlannedAction> possible) {
         for (PlannedAction action : plan.of(resource)) {
             boolean ends = action.is(Task.STOP) || action.is(Task.MIGRATE_TO);
@@ -94,7 +94,7 @@ record NodeShutdowns(Situation situation) {
             if (!(resource instanceof Primitive)) continue;
             var activity = situation.of(resource);
             MigrationState state = activity.migration();
-            boolean isUnsettled =
+            boolean hasUnfinishedWork =
                     activity.requiredNode().isPresent()
                             || activity.startPending()
                             || activity.pending().isPresent()
@@ -103,15 +103,15 @@ record NodeShutdowns(Situation situation) {
                                     .filter(InconclusiveChange::endsByItself)
                                     .isPresent()
                             || !activity.migrations().avoided().isEmpty();
-            boolean lasts = state.isOutOfSight() || state instanceof MigrationState.GivenUp;
-            if (isUnsettled
-                    && (!lasts || activity.active().contains(node) || state.isStrayOn(node)))
+            boolean isLongLasting = state.isOutOfSight() || state instanceof MigrationState.GivenUp;
+            if (hasUnfinishedWork
+                    && (!isLongLasting || activity.active().contains(node) || state.isStrayOn(node)))
                 return true;
         }
         return false;
     }
 
-    private List<Holds.Ban> bans(List<Primitive> resources) {
+    private List<Holds.Ban> bansOnAllNodes(List<Primitive> resources) {
         var bans = new ArrayList<Holds.Ban>();
         for (Primitive resource : resources)
             for (Node node : situation.inventory().nodes())

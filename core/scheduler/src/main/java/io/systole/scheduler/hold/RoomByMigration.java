@@ -31,7 +31,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                 interruption.hasNoPlace() && review.situation().of(interruption.from()).isDrained();
         if (!mustLeave || !resource.isMigratable() || !review.running().canBeHeld(resource))
             return Optional.empty();
-        return Optional.of(makeRoom(resource))
+        return Optional.of(reserveRoom(resource))
                 .filter(it -> !it.isEmpty())
                 .map(it -> new PlanRestrictions(it, List.of()));
     }
@@ -44,10 +44,11 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
         for (Resource resource : review.assignment().topLevel())
             if (resource instanceof Primitive it
                     && review.assignment().node(it).isEmpty()
-                    && couldStart(it)) holds.addAll(makeRoom(it));
+                    && couldStart(it)) holds.addAll(reserveRoom(it));
         return holds;
     }
 
+    /// Whether the resource is configured, runs on no node that stays up, and each of its dependencies gets a node.
     private boolean couldStart(Primitive resource) {
         var firsts = review.constraints().dependencies(resource);
         var placed =
@@ -60,7 +61,9 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                 && firsts.stream().map(Primitive::baseId).allMatch(placed::contains);
     }
 
-    private List<FixedPlacement> makeRoom(Primitive resource) {
+    /// Finds the smallest VM whose migration to a third node frees enough room for the resource. Records both moves in
+    /// `nodes`, so that later calls don't use the same room, and returns them. Returns none if there is no such VM.
+    private List<FixedPlacement> reserveRoom(Primitive resource) {
         if (!isFree(resource)) return List.of();
         var residents =
                 review.situation().inventory().nodes().stream()
@@ -108,11 +111,14 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     /// Whether the resource is pinned to its node, or would move back by its scores.
     private boolean wouldMoveBack(Primitive other, Node home, Node third) {
         var scores = review.assignment().scores(other);
+        // The move takes the stickiness away from the home node's score, and adds it to the third
+        // node's.
         long stickiness = Math.max(0, other.options().stickiness());
         return scores.of(home).isInfinity()
                 || scores.of(home).points() - stickiness > scores.of(third).points() + stickiness;
     }
 
+    /// Whether the VM can migrate live on its own, and the plan would otherwise leave it untouched on `home`.
     private boolean mayMove(Primitive other, Node home) {
         return other.isMigratable()
                 && review.situation().of(other).migratable()

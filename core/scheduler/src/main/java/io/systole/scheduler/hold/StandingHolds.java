@@ -44,7 +44,7 @@ record StandingHolds(Situation situation, RunningResources running) {
                                 primitive,
                                 Strength.KEEP_RUNNING,
                                 new HoldReason.Migration(migration)));
-            if (staysInDoubt(primitive))
+            if (hasInconclusiveChange(primitive))
                 holds.add(running.hold(primitive, HoldReason.Plain.CHANGE_IN_DOUBT));
             staysInDrain(primitive).ifPresent(reason -> holds.add(running.hold(primitive, reason)));
         }
@@ -53,7 +53,7 @@ record StandingHolds(Situation situation, RunningResources running) {
 
     /// Whether the VM is held because it is unclear whether its changed parameters work. A shutdown waits for the next monitor
     /// result, but not for an operator.
-    private boolean staysInDoubt(Primitive vm) {
+    private boolean hasInconclusiveChange(Primitive vm) {
         return situation
                 .of(vm)
                 .change()
@@ -62,6 +62,8 @@ record StandingHolds(Situation situation, RunningResources running) {
                 .isPresent();
     }
 
+    /// Returns why the resource stays on its drained node: `on-drain=stay`, or `systole cancel`. A cancellation does not
+    /// count on a node that is about to be fenced.
     private Optional<HoldReason> staysInDrain(Primitive resource) {
         if (!mayStay(resource) || !situation.of(running.node(resource)).isDrained())
             return Optional.empty();
@@ -77,8 +79,9 @@ record StandingHolds(Situation situation, RunningResources running) {
         return running.canBeHeld(resource) && !situation.of(running.node(resource)).shuttingDown();
     }
 
-    /// Whether holding the resource could make two nodes wait for each other's fencing. Then the node with the lower index is
-    /// fenced without waiting.
+    /// Whether holding the resource could make two nodes wait for each other's fencing. For example, both nodes are being
+    /// evacuated, and each has a VM with a leftover on the other. Then the node with the lower index is fenced without
+    /// waiting.
     private boolean mayWaitInACircle(Primitive resource) {
         Node node = running.node(resource);
         return situation.of(resource).migrations().leftovers().stream()
@@ -87,6 +90,7 @@ record StandingHolds(Situation situation, RunningResources running) {
                 .anyMatch(this::needsCleanUp);
     }
 
+    /// Whether the VM runs on a node that is being evacuated, and a leftover on another node has yet to be stopped.
     private boolean needsCleanUp(Primitive resource) {
         var activity = situation.of(resource);
         return resource.isMigratable()

@@ -19,10 +19,10 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
         Primitive resource = interruption.resource();
         Node from = interruption.from();
-        boolean isKept =
+        boolean isAssignedToLeavingNode =
                 review.situation().of(from).shuttingDown()
                         && review.assignment().node(resource).filter(from::equals).isPresent();
-        if (!isKept || !review.running().canBeHeld(resource)) return Optional.empty();
+        if (!isAssignedToLeavingNode || !review.running().canBeHeld(resource)) return Optional.empty();
         return strength(interruption)
                 .flatMap(strength ->
                         reasonToWait(review.situation().of(resource))

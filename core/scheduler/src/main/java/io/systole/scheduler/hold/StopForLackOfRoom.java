@@ -25,6 +25,7 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
         Primitive resource = interruption.resource();
         Node from = interruption.from();
+        // UNASKED means that no failure forces the interruption, and no setting allows it.
         boolean applies =
                 interruption.hasNoPlace()
                         && (interruption.justification() == Justification.UNASKED
@@ -72,6 +73,8 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                                         && situation.of(it).isActive());
     }
 
+    /// Returns the reason for the hold; empty if lack of room is not why the resource is stopped. On a drained node,
+    /// another node must lack only room. On any other node, other resources must have taken the room there.
     private Optional<? extends HoldReason> reason(Primitive resource, Node from) {
         if (!review.situation().of(from).isDrained())
             return nodes.lacksOnlyRoom(resource, from)

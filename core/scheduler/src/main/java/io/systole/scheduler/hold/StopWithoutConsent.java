@@ -18,6 +18,7 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
         if (interruption.justification() != Justification.UNASKED) return Optional.empty();
+        // With these two causes, keeping the root on its node would not prevent the interruption.
         boolean rootMoves =
                 switch (interruption.cause().kind()) {
                     case REARRANGED, IN_DOUBT -> false;
@@ -39,6 +40,7 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
     private Optional<Hold> hold(Interruption interruption, boolean rootMoves) {
         Primitive resource = interruption.resource();
         var holds = review.holds();
+        // A shutdown is consent to an outage, so it waits only for a cause that ends by itself.
         boolean mayStay =
                 !review.situation().of(interruption.from()).shuttingDown()
                         || interruption.cause().kind().endsByItself();

@@ -57,6 +57,9 @@ public record StrayGuest(
         return asUncertainVm().advice();
     }
 
+    /// Describes the guest as a VM in doubt, with the risk of a clean-up. If the VM runs twice, the probes would find both
+    /// guests, and the VM would be restarted. If its agent can't find it, only the host's report would prevent a second
+    /// start.
     public UncertainVm asUncertainVm() {
         NodeName host = recorded.orElse(hosts.getFirst());
         String wayOut =

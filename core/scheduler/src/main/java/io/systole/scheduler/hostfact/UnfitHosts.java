@@ -24,10 +24,12 @@ public record UnfitHosts(
         defects = Collections.unmodifiableMap(new LinkedHashMap<>(defects));
     }
 
+    /// Whether the node is one of the unfit hosts.
     public boolean include(Node node) {
         return defects.containsKey(node);
     }
 
+    /// Whether the node is unfit, and the VM must not migrate there.
     public boolean exclude(Node node) {
         return areExcluded && include(node);
     }
