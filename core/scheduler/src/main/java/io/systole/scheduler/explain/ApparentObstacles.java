@@ -13,6 +13,7 @@ import java.util.List;
 /// Explains why a resource gets a node although its configuration or failures seem to rule that out: a location names an unknown
 /// node, a colocation lacks its role, an ordering lacks a colocation, or the failures are below `migration-threshold`.
 record ApparentObstacles(DecidedPlan decided) {
+    /// The agents of storage that is usable only on the node where it is active, so that an ordering alone is not enough.
     private static final List<String> LOCAL_STORAGE = List.of("Filesystem", "LVM", "LVM-activate");
 
     List<Cause> of(Primitive primitive) {
@@ -44,11 +45,11 @@ record ApparentObstacles(DecidedPlan decided) {
         }
         var failures = new OwnCauses(decided).failures(primitive, node);
         Outcome outcome = decided.outcome(primitive);
-        int most = primitive.options().migrationThreshold();
+        int threshold = primitive.options().migrationThreshold();
         if (!failures.isEmpty()
                 && (outcome.is(ResourceChange.Verb.START)
                         || outcome.is(ResourceChange.Verb.RECOVER)))
-            found.add(new Reason.FewFailures(name, node.name(), most).causedBy(failures));
+            found.add(new Reason.FewFailures(name, node.name(), threshold).causedBy(failures));
         return found;
     }
 

@@ -45,37 +45,39 @@ public record Cause(Reason reason, List<Cause> because) {
     }
 
     /// Flattens the trees into lines: each sentence once, followed by its causes.
-    public static List<Line> lines(List<Cause> causes, Function<Reason, String> words) {
+    public static List<Line> lines(List<Cause> causes, Function<Reason, String> wording) {
         var lines = new LinkedHashMap<String, Line>();
-        collect(causes, 0, words, lines);
+        collect(causes, 0, wording, lines);
         return List.copyOf(lines.values());
     }
 
+    /// Adds the lines of these causes and of all beneath them. Siblings with the same sentence are merged. If a sentence is
+    /// already in `lines`, it is not repeated, and its causes take its depth.
     private static void collect(
             List<Cause> causes,
             int depth,
-            Function<Reason, String> words,
+            Function<Reason, String> wording,
             Map<String, Line> lines) {
         var merged = new LinkedHashMap<String, List<Cause>>();
         var links =
-                causes.stream().filter(Cause::isLink).map(it -> words.apply(it.reason)).toList();
+                causes.stream().filter(Cause::isLink).map(it -> wording.apply(it.reason)).toList();
         for (Cause cause : withoutMootScores(causes))
             for (Cause part : cause.onlyRepeatsScore() ? cause.because : List.of(cause)) {
-                List<NodeName> banned = part.bannedAlike(causes);
+                List<NodeName> banned = part.nodesWithSameBan(causes);
                 // One constraint that bans several nodes is explained once, for the first of them.
                 if (part.reason instanceof Reason.Banned ban && banned.size() > 1)
                     merged.putIfAbsent(
                             ReasonText.banned(ban, NameList.or(banned)),
                             new ArrayList<>(part.because));
                 else
-                    merged.computeIfAbsent(words.apply(part.reason), _ -> new ArrayList<>())
+                    merged.computeIfAbsent(wording.apply(part.reason), _ -> new ArrayList<>())
                             .addAll(part.because);
             }
         merged.forEach((sentence, beneath) -> {
             boolean isNew =
                     lines.putIfAbsent(sentence, new Line(depth, sentence, links.contains(sentence)))
                             == null;
-            collect(beneath, isNew ? depth + 1 : depth, words, lines);
+            collect(beneath, isNew ? depth + 1 : depth, wording, lines);
         });
     }
 
@@ -93,6 +95,7 @@ public record Cause(Reason reason, List<Cause> because) {
                 .toList();
     }
 
+    /// Whether this cause only leads to its own causes, so that an outline drops it first.
     private boolean isLink() {
         return !because.isEmpty()
                 && (reason instanceof Reason.Spared
@@ -100,7 +103,8 @@ public record Cause(Reason reason, List<Cause> because) {
                         || reason instanceof Reason.Disabled);
     }
 
-    private List<NodeName> bannedAlike(List<Cause> causes) {
+    /// If this cause is a ban by a constraint, returns all nodes from which that constraint bans the resource in `causes`.
+    private List<NodeName> nodesWithSameBan(List<Cause> causes) {
         if (!(reason instanceof Reason.Banned own) || !own.by().isConstraint()) return List.of();
         return causes.stream()
                 .flatMap(it ->

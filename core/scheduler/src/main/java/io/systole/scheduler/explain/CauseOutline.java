@@ -29,20 +29,24 @@ public final class CauseOutline {
     static List<Line> of(List<Line> lines) {
         if (lines.size() <= MAX_LINES) return lines;
         int last = lines.size() - 1;
-        int firstEnd =
+        int firstLeaf =
                 IntStream.range(0, last)
                         .filter(it -> lines.get(it + 1).depth() <= lines.get(it).depth())
                         .findFirst()
                         .orElse(last);
-        var upwards =
+        // The first line and the first leaf are always kept. Of the others, facts come before mere
+        // links, lines near the top of the tree before deeper ones, and later lines before earlier
+        // ones.
+        var byImportance =
                 IntStream.iterate(last, it -> it > 0, it -> it - 1)
                         .boxed()
                         .sorted(
                                 Comparator.comparing((Integer it) -> lines.get(it).isLink())
                                         .thenComparing(it -> lines.get(it).depth() > 1));
         var kept =
-                Stream.concat(Stream.of(0, firstEnd), upwards).distinct().limit(MAX_LINES).toList();
+                Stream.concat(Stream.of(0, firstLeaf), byImportance).distinct().limit(MAX_LINES).toList();
         var outline = new ArrayList<Line>();
+        // Holds the depths of the current line's kept ancestors. Their number is its new depth.
         var keptAbove = new ArrayDeque<Integer>();
         for (int i = 0; i <= last; i++) {
             Line line = lines.get(i);

@@ -41,6 +41,7 @@ final class CauseSearch {
     /// The maximum length of a chain of causes. The last link names the resource to ask about next.
     private static final int MAX_DEPTH = 60;
 
+    /// What a query asks: why a resource has its outcome, is kept off a node, has its role, or has a fixed placement.
     private enum Topic {
         OUTCOME,
         PLACE,
@@ -57,7 +58,9 @@ final class CauseSearch {
     private final StayCauses stays;
     private final int maxDepth;
     private final Set<Query> seenQueries = new HashSet<>();
-    private final List<Query> open = new ArrayList<>();
+    /// The queries that are being answered, the outermost first. Its size is 1 for the resource that the user has asked
+    /// about.
+    private final List<Query> path = new ArrayList<>();
 
     CauseSearch(DecidedPlan decided) {
         this(decided, MAX_DEPTH);
@@ -72,19 +75,20 @@ final class CauseSearch {
         this.maxDepth = maxDepth;
     }
 
+    /// Returns the causes that `answer` finds; empty if the query has run before, or the chain is too long.
     private List<Cause> runQuery(
             Topic topic, Primitive resource, Optional<Node> node, Supplier<List<Cause>> answer) {
         var query = new Query(topic, resource, node);
-        if (open.size() >= maxDepth || !seenQueries.add(query)) return List.of();
-        open.add(query);
+        if (path.size() >= maxDepth || !seenQueries.add(query)) return List.of();
+        path.add(query);
         List<Cause> causes = List.copyOf(new LinkedHashSet<>(answer.get()));
-        open.removeLast();
+        path.removeLast();
         return causes;
     }
 
     /// Whether an earlier link of the chain is about this resource on this node.
     boolean isOnPath(Resource resource, Node node) {
-        return open.stream()
+        return path.stream()
                 .anyMatch(it ->
                         it.node().equals(Optional.of(node))
                                 && it.resource().lineage().contains(resource));
@@ -92,7 +96,7 @@ final class CauseSearch {
 
     /// Whether the current query is nested in another one.
     boolean isNested() {
-        return open.size() > 1;
+        return path.size() > 1;
     }
 
     /// Returns the causes of the resource's outcome.
@@ -186,10 +190,10 @@ final class CauseSearch {
         if (hold == null) return List.of();
         List<Cause> swap =
                 hold instanceof Hold it && it.reason() == HoldReason.Plain.DEADLOCK
-                        ? swap(it)
+                        ? swapCauses(it)
                         : List.of();
         if (!swap.isEmpty()) return swap;
-        var why = runQuery(Topic.HOLD, primitive, Optional.empty(), () -> held(hold));
+        var why = runQuery(Topic.HOLD, primitive, Optional.empty(), () -> causesOfFixedPlacement(hold));
         return List.of(kept(hold, why));
     }
 
@@ -216,7 +220,9 @@ final class CauseSearch {
                 .causedBy(why);
     }
 
-    private List<Cause> held(FixedPlacement hold) {
+    /// Returns the causes beneath a fixed placement. If it prevents an interruption, these come from the earlier planning
+    /// round in which that interruption happened. Some holds, such as that of a cancelled migration, need no further cause.
+    private List<Cause> causesOfFixedPlacement(FixedPlacement hold) {
         if (hold instanceof DirectedMove(var winner, var node, DirectedMove.Spares _))
             return situation.runningOn(node).stream()
                     .filter(it -> decided.analysis.displacing(it).contains(winner))
@@ -237,13 +243,13 @@ final class CauseSearch {
                 .map(earlier ->
                         new Reason.Spared(earlier.outcome(related))
                                 .causedBy(
-                                        new CauseSearch(earlier, maxDepth - open.size())
+                                        new CauseSearch(earlier, maxDepth - path.size())
                                                 .outcomeCauses(related)))
                 .toList();
     }
 
     /// Explains a hold on a resource that would have to swap hosts with others for lack of room; empty for any other.
-    private List<Cause> swap(Hold hold) {
+    private List<Cause> swapCauses(Hold hold) {
         Primitive resource = hold.resource();
         for (DecidedPlan earlier : decided.without(hold).stream().toList())
             for (Node target : earlier.place(resource).stream().toList()) {
@@ -273,10 +279,15 @@ final class CauseSearch {
                 Topic.OUTCOME, primitive, Optional.empty(), () -> findOutcomeCauses(primitive));
     }
 
+    /// Collects the causes of an outcome in this order: the resource's own settings and failures, the state of its nodes,
+    /// its placement, its role, its failed migrations, and what its actions depend on.
     private List<Cause> findOutcomeCauses(Primitive primitive) {
         Outcome outcome = decided.outcome(primitive);
         var found = new ArrayList<>(own.of(primitive));
-        boolean isSettled = !found.isEmpty() || decided.isLeftAlone(primitive);
+        // If the resource is disabled, blocked or unmanaged, for example, its scores explain
+        // nothing.
+        boolean isDecidedByOwnState = !found.isEmpty() || decided.isLeftAlone(primitive);
+        // The cause of a blocked migration already includes the failures.
         if (UncertainVmFinder.blockedMigration(situation, primitive).isEmpty())
             found.addAll(own.problems(primitive));
         if (outcome.disturbed())
@@ -290,16 +301,17 @@ final class CauseSearch {
             if (!assignment.of(node).isClean()
                     || (decided.isLeftAlone(primitive) && assignment.of(node).isDrained()))
                 found.addAll(unfit(node));
-        if (!isSettled) found.addAll(placement(primitive, outcome));
-        if (!isSettled
-                && (open.size() == 1
+        if (!isDecidedByOwnState) found.addAll(placementCauses(primitive, outcome));
+        // That an instance stays promoted is explained only if the user has asked about it.
+        if (!isDecidedByOwnState
+                && (path.size() == 1
                         || outcome.role() != Role.PROMOTED
                         || outcome.is(Verb.PROMOTE))) found.addAll(role(primitive));
         if (!outcome.before().isEmpty())
-            found.addAll(own.failedMigrations(primitive, it -> matters(it, outcome)));
-        return outcome.change().isEmpty() || (isSettled && !outcome.isStuck())
+            found.addAll(own.failedMigrations(primitive, it -> explainsOutcome(it, outcome)));
+        return outcome.change().isEmpty() || (isDecidedByOwnState && !outcome.isStuck())
                 ? found
-                : decisiveFirst(ofActions(primitive, outcome, found), outcome);
+                : decisiveFirst(addActionCauses(primitive, outcome, found), outcome);
     }
 
     /// Puts the causes that decide an interruption first. The choice of the next node is removed if the resource is active twice,
@@ -320,7 +332,7 @@ final class CauseSearch {
 
     /// Whether a failed migration helps to explain the outcome. Once the backoff is over, the failure explains only the next
     /// attempt.
-    private static boolean matters(AvoidedTarget failed, Outcome outcome) {
+    private static boolean explainsOutcome(AvoidedTarget failed, Outcome outcome) {
         return !outcome.before().contains(failed.target().name())
                 && !failed.hasMigratedSince()
                 && (!failed.isOver()
@@ -329,7 +341,7 @@ final class CauseSearch {
     }
 
     /// Adds why the resource's actions are necessary, or impossible.
-    private List<Cause> ofActions(Primitive primitive, Outcome outcome, List<Cause> found) {
+    private List<Cause> addActionCauses(Primitive primitive, Outcome outcome, List<Cause> found) {
         if (decided.analysis.isRedefined(primitive) || outcome.is(Verb.RELOAD))
             found.add(new Reason.DefinitionChanged(outcome.name()).asLeaf());
         if (!outcome.healthy()) found.addAll(own.quorum());
@@ -348,7 +360,7 @@ final class CauseSearch {
                     found.isEmpty()
                             || outcome.isStuck()
                             || (!outcome.healthy() && assignment.node(primitive).isPresent());
-            // If the resource has no node, placement() has already explained that.
+            // If the resource has no node, placementCauses() has already explained that.
             for (Cause other : responsibleResource(primitive, isUnexplained))
                 if (isUnexplained
                         || outcome.healthy()
@@ -363,20 +375,21 @@ final class CauseSearch {
                 if (assignment.of(node).unclean() || assignment.of(node).pending())
                     found.addAll(unfit(node));
         if (outcome.isStuck()) found.addAll(own.tooFewInstances(primitive));
-        var circle = ResourceLink.order(primitive, primitive, decided.index);
-        if (outcome.isStuck() && found.isEmpty() && circle.isPresent())
-            found.add(new Reason.WaitsInVain(outcome.name(), outcome.name(), circle).asLeaf());
+        var selfOrdering = ResourceLink.order(primitive, primitive, decided.index);
+        // As a last resort, the resource may be ordered after itself.
+        if (outcome.isStuck() && found.isEmpty() && selfOrdering.isPresent())
+            found.add(new Reason.WaitsInVain(outcome.name(), outcome.name(), selfOrdering).asLeaf());
         if (outcome.is(Verb.MOVE) && !outcome.isStuck()) found.addAll(notLive(primitive));
         return found;
     }
 
     /// Explains why the resource leaves its node and, if it gets no other node, why not.
-    private List<Cause> placement(Primitive primitive, Outcome outcome) {
+    private List<Cause> placementCauses(Primitive primitive, Outcome outcome) {
         var home = situation.currentNode(primitive);
         if (assignment.holds().of(primitive).isPresent()) {
             List<Cause> kept = kept(primitive);
             // If the node is usable, only a preference could have moved the resource.
-            return home.filter(it -> open.size() == 1 && assignment.of(it).isUsable()).stream()
+            return home.filter(it -> path.size() == 1 && assignment.of(it).isUsable()).stream()
                     .flatMap(it -> stays.preferredElsewhere(primitive, it).stream())
                     .findFirst()
                     .map(it -> List.of(it.causedBy(kept)))
@@ -400,8 +413,9 @@ final class CauseSearch {
                 for (Primitive other : clone.primitives())
                     if (other.baseId().equals(primitive.baseId()))
                         assignment.node(other).ifPresent(free::remove);
-            boolean isMissed = home.isEmpty() || primitive.isUnique();
-            if (isMissed) nodes.addAll(free.isEmpty() ? decided.nodesFor(primitive) : free);
+            // For a running anonymous instance it is enough to explain why it loses its own node.
+            boolean needsOtherNode = home.isEmpty() || primitive.isUnique();
+            if (needsOtherNode) nodes.addAll(free.isEmpty() ? decided.nodesFor(primitive) : free);
         }
         // The current node comes first, then the nodes with the fewest obstacles.
         nodes.stream()
@@ -413,11 +427,14 @@ final class CauseSearch {
                                         : it.getValue().size()
                                                 + (assignment.of(it.getKey()).isUsable() ? 0 : 1)))
                 .forEach(it -> found.addAll(it.getValue()));
+        // Preferences are left out if there is a real obstacle.
         if (!found.stream().map(Cause::reason).allMatch(NodeObstacles::isPreference))
             found.removeIf(it -> NodeObstacles.isPreference(it.reason()));
         return found;
     }
 
+    /// Explains why the resource moves by stop and start instead of migrating. Empty if its node is lost, which says
+    /// enough.
     private List<Cause> notLive(Primitive primitive) {
         if (situation
                 .currentNode(primitive)
@@ -460,7 +477,7 @@ final class CauseSearch {
         var here = new ArrayList<>(situation.of(primitive).active());
         assignment.node(primitive).ifPresent(here::add);
         var concerned =
-                suspects.filter(other -> open.stream().noneMatch(it -> it.resource() == other))
+                suspects.filter(other -> path.stream().noneMatch(it -> it.resource() == other))
                         .filter(this::isPossibleCause)
                         .toList();
         if (concerned.isEmpty()) return List.of();
@@ -485,6 +502,8 @@ final class CauseSearch {
         return List.of(new Cause(follows(primitive, other), why));
     }
 
+    /// Whether the resource can be responsible for another one's outcome: it changes, is down, unhealthy or unpromoted, or
+    /// can't move.
     private boolean isPossibleCause(Primitive primitive) {
         Outcome outcome = decided.outcome(primitive);
         if (outcome.change().isPresent()) return true;
@@ -495,6 +514,7 @@ final class CauseSearch {
                 || assignment.holds().of(primitive).isPresent();
     }
 
+    /// Returns the reason that `primitive` depends on `other`, with the ordering or colocation that ties them.
     private Reason follows(Primitive primitive, Primitive other) {
         var after = ResourceLink.order(other, primitive, decided.index);
         var before = ResourceLink.order(primitive, other, decided.index);

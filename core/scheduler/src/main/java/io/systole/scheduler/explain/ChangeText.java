@@ -9,39 +9,41 @@ import io.systole.scheduler.explain.ResourceChange.Verb;
 final class ChangeText {
     private ChangeText() {}
 
-    static String render(Outcome it) {
-        if (it.change().isEmpty() && it.before().isEmpty() && !it.name().equals(it.resource()))
-            return "An instance of " + it.clause() + ".";
-        if (it.change().isEmpty())
-            return "Nothing happens to " + it.name() + ": it " + predicate(it) + ".";
-        if (it.isStuck()) return it.clause() + ".";
-        if (it.is(Verb.MIGRATE) || it.is(Verb.RELOAD)) return it.clause() + ": it keeps running.";
-        return it.clause()
-                + ((it.is(Verb.RESTART) || it.is(Verb.RECOVER)) && it.before().size() < 2
+    /// Returns a whole sentence, such as "web migrates live from xen1 to xen2: it keeps running."
+    static String render(Outcome outcome) {
+        if (outcome.change().isEmpty() && outcome.before().isEmpty() && !outcome.name().equals(outcome.resource()))
+            return "An instance of " + outcome.clause() + ".";
+        if (outcome.change().isEmpty())
+            return "Nothing happens to " + outcome.name() + ": it " + predicate(outcome) + ".";
+        if (outcome.isStuck()) return outcome.clause() + ".";
+        if (outcome.is(Verb.MIGRATE) || outcome.is(Verb.RELOAD)) return outcome.clause() + ": it keeps running.";
+        return outcome.clause()
+                + ((outcome.is(Verb.RESTART) || outcome.is(Verb.RECOVER)) && outcome.before().size() < 2
                         ? ": it is stopped and started again."
                         : ".");
     }
 
-    static String predicate(Outcome it) {
-        if (it.change().isEmpty()) {
-            if (it.after().isEmpty())
-                return it.before().isEmpty() ? "stays stopped" : "goes down with its node";
-            return (it.healthy() ? "stays on " : "is left as it is on ")
-                    + ReasonText.list(it.after())
-                    + (it.role() == Role.UNPROMOTED ? ", and is not promoted" : "");
+    /// Returns the words that follow the resource's name, such as "stays on xen1".
+    static String predicate(Outcome outcome) {
+        if (outcome.change().isEmpty()) {
+            if (outcome.after().isEmpty())
+                return outcome.before().isEmpty() ? "stays stopped" : "goes down with its node";
+            return (outcome.healthy() ? "stays on " : "is left as it is on ")
+                    + ReasonText.list(outcome.after())
+                    + (outcome.role() == Role.UNPROMOTED ? ", and is not promoted" : "");
         }
-        Phrase phrase = phrase(it.change().get());
-        if (it.before().size() > 1
-                && it.disturbed()
-                && it.healthy()
-                && it.status() == Outcome.Status.HAPPENS)
+        Phrase phrase = phrase(outcome.change().get());
+        if (outcome.before().size() > 1
+                && outcome.disturbed()
+                && outcome.healthy()
+                && outcome.status() == Outcome.Status.HAPPENS)
             return "stops on %s and starts again on %s"
-                    .formatted(NameList.and(it.before()), ReasonText.list(it.after()));
+                    .formatted(NameList.and(outcome.before()), ReasonText.list(outcome.after()));
         String plain = phrase.verb() + phrase.rest();
-        if (it.status() == Outcome.Status.NEVER_BEGINS)
+        if (outcome.status() == Outcome.Status.NEVER_BEGINS)
             return "should " + plain + ", but that can never start";
-        if (it.isStuck()) return "should " + plain + ", but that is impossible";
-        if (it.status() == Outcome.Status.WOULD_HAPPEN) return "would " + plain;
+        if (outcome.isStuck()) return "should " + plain + ", but that is impossible";
+        if (outcome.status() == Outcome.Status.WOULD_HAPPEN) return "would " + plain;
         return (phrase.verb().equals("be") ? "is" : phrase.verb() + "s") + phrase.rest();
     }
 

@@ -68,6 +68,8 @@ record ConstraintEffectReader(DecidedPlan decided) {
                 : ConstraintEffects.State.BROKEN;
     }
 
+    /// Returns the values that the colocation's node attribute has on the nodes of this side. By default these are node
+    /// names.
     private Set<String> places(Side side) {
         return hosts(side.resource, side.role, side.time)
                 .map(it -> it.attribute(side.attribute).orElse(""))
@@ -99,6 +101,8 @@ record ConstraintEffectReader(DecidedPlan decided) {
                 .stream().flatMap(it -> decided.inventory.node(it.value()).stream());
     }
 
+    /// Returns the effects of bans, and of locations that a program controls. An administrator's mere preference is left
+    /// out.
     List<ConstraintEffects.Located> locations() {
         var found = new ArrayList<ConstraintEffects.Located>();
         var origins = new LocationOrigins(decided);
@@ -120,6 +124,7 @@ record ConstraintEffectReader(DecidedPlan decided) {
         return List.copyOf(found);
     }
 
+    /// Returns the instances that end up promoted without a positive promotion score from their agent.
     List<String> forcedPromotions() {
         var found = new ArrayList<String>();
         for (Resource resource : decided.inventory.all())

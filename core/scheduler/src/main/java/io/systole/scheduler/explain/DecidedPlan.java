@@ -53,6 +53,8 @@ final class DecidedPlan {
     private @Nullable Map<String, ServiceWait> serviceWaits;
 
     /// @param rounds the plans of all planning rounds of this decision, in order
+    /// @param neverBegun the planned actions that wait forever
+    /// @param status `HAPPENS` for the final plan, `WOULD_HAPPEN` for that of an earlier round
     DecidedPlan(
             ImpactAnalysis analysis,
             List<ImpactAnalysis> rounds,
@@ -104,6 +106,8 @@ final class DecidedPlan {
                 message, _ -> Secrets.of(inventory.cib().root()).maskedIn(message));
     }
 
+    /// Returns the assigned node; empty also for a clone instance that may not run there, because an instance that it needs
+    /// is missing.
     Optional<Node> place(Primitive primitive) {
         return plan.withheld().contains(primitive) ? Optional.empty() : assignment.node(primitive);
     }
@@ -135,11 +139,13 @@ final class DecidedPlan {
                 : Optional.empty();
     }
 
+    /// Whether the scheduler does not act on the resource, because it is unmanaged or in doubt.
     boolean isLeftAlone(Primitive primitive) {
         return !assignment.isManaged(primitive) || situation.of(primitive).isLocationUncertain();
     }
 
-    /// Returns the nodes that an explanation should consider for the resource.
+    /// Returns the nodes that an explanation should consider: the cluster nodes, and the remote and guest nodes that the
+    /// resource may use. An instance inside a bundle has only its own nodes.
     List<Node> nodesFor(Primitive primitive) {
         var own = assignment.initialNodes(primitive);
         if (primitive.isBundled() && primitive.top() instanceof Clone && !own.isEmpty()) return own;
@@ -153,6 +159,8 @@ final class DecidedPlan {
         return outcomes.computeIfAbsent(primitive, this::findOutcome);
     }
 
+    /// Derives the outcome from the actions that will really run. Fencing and stops remove nodes; a start or an arrival
+    /// adds one.
     private Outcome findOutcome(Primitive primitive) {
         var activity = situation.of(primitive);
         var after = new LinkedHashSet<>(activity.active());

@@ -17,10 +17,10 @@ import java.util.Set;
 record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIndex constraints) {
 
     boolean affects(Primitive resource) {
-        return first(resource).isPresent();
+        return firstStuckAction(resource).isPresent();
     }
 
-    private Optional<PlannedAction> first(Primitive resource) {
+    private Optional<PlannedAction> firstStuckAction(Primitive resource) {
         return plan.of(resource).stream()
                 .filter(neverBegun::contains)
                 .filter(action -> !action.is(Task.MONITOR))
@@ -33,12 +33,14 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
 
     /// Returns the chain of waiting resources that starts at this resource; empty if all its actions can begin.
     List<Cause> causes(Primitive resource) {
-        var way = first(resource).map(this::waitChain).orElse(List.of());
-        if (way.size() == 1) way = List.of(resource, resource);
+        var chain = firstStuckAction(resource).map(this::waitChain).orElse(List.of());
+        // A chain of one resource means that the resource waits for itself.
+        if (chain.size() == 1) chain = List.of(resource, resource);
+        // The tree is built from the end of the chain, so that each link has the next as its cause.
         List<Cause> rest = List.of();
-        for (int i = way.size() - 1; i > 0; i--) {
-            Resource waiting = way.get(i - 1);
-            Resource other = way.get(i);
+        for (int i = chain.size() - 1; i > 0; i--) {
+            Resource waiting = chain.get(i - 1);
+            Resource other = chain.get(i);
             var bond =
                     ResourceLink.order(other, waiting, constraints)
                             .or(() -> ResourceLink.order(waiting, other, constraints));
@@ -50,18 +52,18 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
 
     /// Follows each action to the one it waits for, and returns their resources until one repeats.
     private List<Resource> waitChain(PlannedAction start) {
-        var way = new ArrayList<Resource>();
+        var chain = new ArrayList<Resource>();
         var seen = new HashSet<PlannedAction>();
         Optional<PlannedAction> at = Optional.of(start);
         while (at.isPresent()) {
             PlannedAction action = at.get();
             var owner = action.resource();
-            if (owner.isPresent() && (way.isEmpty() || way.getLast() != owner.get())) {
-                boolean closes = way.contains(owner.get());
-                way.add(owner.get());
-                if (closes) return way;
+            if (owner.isPresent() && (chain.isEmpty() || chain.getLast() != owner.get())) {
+                boolean closes = chain.contains(owner.get());
+                chain.add(owner.get());
+                if (closes) return chain;
             }
-            if (!seen.add(action)) return way;
+            if (!seen.add(action)) return chain;
             at =
                     plan.inputs(action).stream()
                             .filter(PlannedInput::isTaken)
@@ -69,6 +71,6 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
                             .filter(it -> neverBegun.contains(it) || !plan.chosen().contains(it))
                             .findFirst();
         }
-        return way;
+        return chain;
     }
 }

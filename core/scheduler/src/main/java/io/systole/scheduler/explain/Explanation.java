@@ -149,6 +149,9 @@ public final class Explanation {
         return known;
     }
 
+    /// Combines the causes of the outcome with facts that an operator should know although they may not change the plan:
+    /// changed parameters, a monitor that is being repeated, a failed service check, and the reason given for the latest
+    /// request.
     private Why why(Primitive primitive) {
         var search = new CauseSearch(decided());
         var causes = new ArrayList<>(search.of(primitive));

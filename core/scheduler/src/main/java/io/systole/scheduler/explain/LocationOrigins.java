@@ -28,7 +28,9 @@ import java.util.function.Function;
 /// Explains where the score of a location constraint comes from: a command, DRBD's fence handler, or a rule with the node
 /// attributes that it tests.
 final class LocationOrigins {
+    /// The meta-attribute in which a command stores the operator's `--reason`.
     static final String NOTE = "systole-reason";
+    /// The prefix of the ids of the constraints that DRBD's fence handler creates.
     private static final String DRBD = "drbd-fence-by-handler";
     private static final String HEALTH = "#health";
 
@@ -111,6 +113,10 @@ final class LocationOrigins {
                 .toList();
     }
 
+    /// Explains the location's first rule, with the node attributes that it tests, and the time at which its result
+    /// changes.
+    ///
+    /// @param applies whether the rule applies to the node now
     private List<Cause> rule(LocationDefinition location, Node node, boolean applies) {
         if (location.rules().isEmpty()) return List.of();
         Condition.Rule rule = location.rules().getFirst();
@@ -118,8 +124,9 @@ final class LocationOrigins {
         Instant now = inventory.now();
         Function<Instant, RuleContext> at =
                 time -> RuleContext.at(time, changes::add).onNode(node.attributes());
+        // This evaluation only collects the instants at which the result may change.
         RuleEvaluator.passes(rule, at.apply(now));
-        // Rules about hours and weekdays don't say when they change.
+        // Rules about hours and weekdays report no such instants, so each hour of a week is tried.
         if (changes.isEmpty() && isAboutTime(rule))
             for (int hours = 1; hours <= 7 * 24; hours++)
                 changes.add(now.truncatedTo(ChronoUnit.HOURS).plus(hours, ChronoUnit.HOURS));
@@ -140,9 +147,10 @@ final class LocationOrigins {
                         && rule.conditions().stream().anyMatch(LocationOrigins::isAboutTime));
     }
 
+    /// A node attribute that a rule reads, and the value that it is compared with; "1" if the rule names no value.
     private record Test(String name, String value) {}
 
-    /// The attributes that a rule reads, without the built-in ones.
+    /// Returns the node attributes that a rule reads. Built-in ones such as `#uname` are left out, except for node health.
     private static List<Test> tests(Condition condition) {
         var found = new ArrayList<Test>();
         if (condition instanceof Condition.Rule rule) {
@@ -172,11 +180,14 @@ final class LocationOrigins {
         return isTransient ? Reason.Writer.AGENT : Reason.Writer.UNKNOWN;
     }
 
-    private Cause attribute(Node node, String name, String named) {
+    /// Describes a node attribute, with other values that a remedy can try: those of the other nodes, the rule's own value,
+    /// and that value plus one, which satisfies a "greater than". If no node has the attribute, a similar name is
+    /// suggested.
+    private Cause attribute(Node node, String name, String valueInRule) {
         var others = new LinkedHashSet<String>();
         for (Node other : inventory.nodes()) other.attribute(name).ifPresent(others::add);
-        others.add(named);
-        LenientParser.integer(named).ifPresent(number -> others.add(Long.toString(number + 1)));
+        others.add(valueInRule);
+        LenientParser.integer(valueInRule).ifPresent(number -> others.add(Long.toString(number + 1)));
         node.attribute(name).ifPresent(others::remove);
         var found =
                 new Reason.Attribute(

@@ -36,6 +36,7 @@ final class NodeObstacles {
         this.origins = new LocationOrigins(decided);
     }
 
+    /// Whether the reason only says that another node was preferred, so that the resource could run on this one.
     static boolean isPreference(Reason reason) {
         return reason instanceof Reason.Outweighed
                 || reason instanceof Reason.Tied
@@ -43,6 +44,7 @@ final class NodeObstacles {
                 || reason instanceof Reason.PlacedEarlier;
     }
 
+    /// Whether the reason rules out the node, whatever the preferences are.
     static boolean excludes(Reason reason) {
         return reason instanceof Reason.NodeUnfit
                 || reason instanceof Reason.HostUnfit
@@ -61,10 +63,13 @@ final class NodeObstacles {
     List<Cause> of(Primitive primitive, Node node) {
         var found = new ArrayList<>(own.of(primitive));
         if (decided.isLeftAlone(primitive) || primitive.isRemoved()) return found;
+        // In the explanation of another resource, it is enough to say that this one is disabled.
         if (search.isNested() && primitive.targetRole() == Role.STOPPED) return found;
         found.addAll(search.unfit(node));
         var unfit = decided.situation.of(primitive).unfit();
-        // After a failed start, the defect is its likely cause.
+        // A defect that the host has reported is named if it has kept the resource away. It is also
+        // named if the node's score is negative: after a failed start, the defect is the likely
+        // cause.
         if (unfit.include(node)
                 && (unfit.areExcluded()
                         || assignment.node(primitive).isPresent()
@@ -75,6 +80,7 @@ final class NodeObstacles {
                                     node.name(),
                                     unfit.describe(node, "there"))
                             .asLeaf());
+        // A fixed placement overrides the scores, so they would explain nothing.
         if (assignment.holds().of(primitive).isPresent())
             return found.isEmpty() ? search.kept(primitive) : found;
         var bans = bans(primitive, node);
@@ -103,11 +109,11 @@ final class NodeObstacles {
         var away = named.all().stream().filter(it -> !decided.isPlaced(it, node)).toList();
         if (away.isEmpty()) return List.of();
         if (!named.isMany()) return search.against(away.getFirst(), node);
-        var homeless =
+        var unplaced =
                 away.stream()
                         .filter(it -> !it.isRemoved() && assignment.node(it).isEmpty())
                         .findFirst();
-        if (homeless.isPresent()) return search.against(homeless.get(), node);
+        if (unplaced.isPresent()) return search.against(unplaced.get(), node);
         var found = new ArrayList<>(search.unfit(node));
         found.addAll(bans(named.collective(), node));
         if (found.isEmpty())
@@ -133,12 +139,12 @@ final class NodeObstacles {
     private List<Cause> bans(Resource resource, Node node, ScorePart part) {
         String name = resource.plainName();
         var banned = new Reason.Banned(name, node.name(), part);
-        boolean isFit = assignment.of(node).isUsable();
+        boolean isNodeUsable = assignment.of(node).isUsable();
         return switch (part.kind()) {
             case LOCATION -> List.of(new Cause(banned, origins.of(part, node)));
             case HISTORY -> List.of(new Cause(banned, failures(resource, node)));
             case MIGRATION ->
-                    isFit
+                    isNodeUsable
                             ? List.of(
                                     new Cause(
                                             banned,
@@ -146,20 +152,20 @@ final class NodeObstacles {
                                                     resource, it -> it.target() == node)))
                             : List.of();
             case FAILURES -> tooManyFailures(part.by(), node);
-            case ROLE -> shallStop(resource, node);
-            case TICKET -> List.of(); // The same on all nodes, and among its own causes.
+            case ROLE -> requiredStopCauses(resource, node);
+            case TICKET -> List.of(); // OwnCauses reports a missing ticket.
             case SHUTDOWN_LOCK ->
                     List.of(new Reason.LockedElsewhere(name, new NodeName(part.by())).asLeaf());
             case NOT_NAMED -> confined(resource, node);
             case CAPACITY -> List.of(new RoomCauses(decided).of(resource, node));
-            case COLOCATION, PARTNER -> isFit ? partners(resource, node, banned) : List.of();
-            case HOLD -> isFit ? held(resource, node, banned) : List.of();
-            case INSTANCE -> isFit ? instances(resource, node) : List.of();
+            case COLOCATION, PARTNER -> isNodeUsable ? colocationCauses(resource, node, banned) : List.of();
+            case HOLD -> isNodeUsable ? replanningBanCauses(resource, node, banned) : List.of();
+            case INSTANCE -> isNodeUsable ? instanceLimitCauses(resource, node) : List.of();
             case NOT_FOR_REMOTE_NODES, BUNDLE ->
                     List.of(
                             new Reason.NoNodeForIt(name, node.name(), node.isInsideBundle())
                                     .asLeaf());
-            case NODE, STICKINESS, KEPT, PROMOTION -> isFit ? List.of(banned.asLeaf()) : List.of();
+            case NODE, STICKINESS, KEPT, PROMOTION -> isNodeUsable ? List.of(banned.asLeaf()) : List.of();
         };
     }
 
@@ -186,7 +192,8 @@ final class NodeObstacles {
         return there.isEmpty() ? own.failures(resource) : there;
     }
 
-    private List<Cause> shallStop(Resource resource, Node node) {
+    /// Explains why a failure or `on-drain=stop` keeps the resource stopped. [OwnCauses] reports `target-role=Stopped`.
+    private List<Cause> requiredStopCauses(Resource resource, Node node) {
         if (resource.targetRole() == Role.STOPPED) return List.of();
         boolean hasFailed = decided.situation.of(resource).requestedRole() == Role.STOPPED;
         boolean stopsOnDrain = resource instanceof Primitive it && it.onDrain() == OnDrain.STOP;
@@ -217,7 +224,9 @@ final class NodeObstacles {
                         .causedBy(why));
     }
 
-    private List<Cause> instances(Resource instance, Node node) {
+    /// Explains why the clone or bundle puts no further instance on the node: the node has its share, the whole clone is
+    /// banned from the node, or all instances are placed elsewhere.
+    private List<Cause> instanceLimitCauses(Resource instance, Node node) {
         Resource whole =
                 instance.top() instanceof Clone ? instance.top() : instance.topIncludingBundle();
         var copies = NamedInstances.of(whole);
@@ -233,7 +242,8 @@ final class NodeObstacles {
                 : ofAll;
     }
 
-    private List<Cause> held(Resource resource, Node node, Reason.Banned banned) {
+    /// Explains the bans that an earlier planning round has added for the resource and the node.
+    private List<Cause> replanningBanCauses(Resource resource, Node node, Reason.Banned banned) {
         var found = new ArrayList<Cause>();
         for (Holds.Ban ban : assignment.holds().bans()) {
             if (ban.resource() != resource || ban.node() != node) continue;
@@ -260,7 +270,9 @@ final class NodeObstacles {
 
     // ---- Colocations.
 
-    private List<Cause> partners(Resource resource, Node node, Reason.Banned banned) {
+    /// Explains a ban that comes from a colocation. A partner that the search has come from is skipped, because the
+    /// explanation would be circular.
+    private List<Cause> colocationCauses(Resource resource, Node node, Reason.Banned banned) {
         String id = banned.by().by();
         boolean isDependent = banned.by().kind() == ScorePart.Kind.COLOCATION;
         var found = new ArrayList<Cause>();
@@ -291,10 +303,12 @@ final class NodeObstacles {
         boolean apart = colocation.score().isNegative();
         var where = new LinkedHashSet<Node>();
         var parts = partner.primitives();
+        // A colocation with a group needs the whole group, so the node of the last member counts.
         boolean needsAll = partner instanceof Group && !apart && !parts.isEmpty();
         for (Primitive part : needsAll ? List.of(parts.getLast()) : parts)
             if (role.isEmpty() || role.get() == assignment.nextRole(part))
                 host(part).ifPresent(where::add);
+        // The colocation is met if the partner is on the node, or for a negative one if it is not.
         if (apart != where.contains(node)) return List.of();
         if (apart) return List.of(new Reason.PartnerThere(name, node.name(), other, bond).asLeaf());
         var there = parts.stream().filter(it -> host(it).equals(Optional.of(node)));
@@ -336,33 +350,33 @@ final class NodeObstacles {
     // ---- Preferences.
 
     /// Compares `node` with the node that the resource got. If `node` is banned, its score without the bans counts.
-    private Optional<Cause> compare(Primitive primitive, Node node, boolean barred) {
+    private Optional<Cause> compare(Primitive primitive, Node node, boolean hasOtherObstacle) {
         var scores = assignment.scores(primitive);
         Node other = assignment.node(primitive).orElse(node);
         if (other == node || !scores.has(node)) return Optional.empty();
         String name = primitive.plainName();
-        var pro =
+        var partsHere =
                 ScorePart.of(scores, node).stream()
                         .filter(it -> !it.points().isMinusInfinity())
                         .toList();
-        Score here = scores.of(node).isMinusInfinity() ? ScorePart.sum(pro) : scores.of(node);
+        Score here = scores.of(node).isMinusInfinity() ? ScorePart.sum(partsHere) : scores.of(node);
         Score there = scores.of(other);
         if (here.compareTo(there) < 0) {
-            var contra = ScorePart.of(scores, other);
-            var why = new ArrayList<>(originsOfPoints(primitive, contra, other));
+            var partsThere = ScorePart.of(scores, other);
+            var why = new ArrayList<>(originsOfPoints(primitive, partsThere, other));
             why.addAll(
                     origins
-                            .of(pro.stream().filter(it -> isInferior(it, contra)).toList(), node)
+                            .of(partsHere.stream().filter(it -> isInferior(it, partsThere)).toList(), node)
                             .stream()
                             .filter(it ->
                                     it.reason() instanceof Reason.Rule
                                             || it.reason() instanceof Reason.Attribute)
                             .toList());
             return Optional.of(
-                    new Reason.Outweighed(name, node.name(), other.name(), here, there, pro, contra)
+                    new Reason.Outweighed(name, node.name(), other.name(), here, there, partsHere, partsThere)
                             .causedBy(why));
         }
-        if (barred || scores.of(node).isMinusInfinity()) return Optional.empty();
+        if (hasOtherObstacle || scores.of(node).isMinusInfinity()) return Optional.empty();
         var skipped =
                 decided.skippedMove(primitive)
                         .filter(it -> !here.equals(there) || it.node().equals(node.name()));
@@ -377,10 +391,10 @@ final class NodeObstacles {
         if (!here.equals(there))
             return Optional.of(new Reason.PlacedEarlier(name, other.name()).asLeaf());
         var by = tieBreak(primitive, other);
-        boolean isTied =
+        boolean isBoundByStickiness =
                 by == Reason.TieBreak.STAYS
                         && Score.of(primitive.options().stickiness()).isInfinity();
-        List<Cause> why = isTied ? OwnCauses.setting(primitive, "resource-stickiness") : List.of();
+        List<Cause> why = isBoundByStickiness ? OwnCauses.setting(primitive, "resource-stickiness") : List.of();
         return Optional.of(
                 new Reason.Tied(name, node.name(), other.name(), there, by).causedBy(why));
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// The result of a plan for one primitive: where and in which role it runs afterwards, and whether it is interrupted.
 ///
-/// @param resource its id, instance number included
+/// @param resource the primitive's id, instance number included
 /// @param name its name in messages
 /// @param before the nodes on which it is active
 /// @param after the nodes on which it is active after the plan

@@ -127,6 +127,8 @@ final class OwnCauses {
                                 .causedBy(failures(primitive)));
     }
 
+    /// Returns the failures that have blocked the resource: its own, otherwise those in its group, clone or bundle. A
+    /// failed stop blocks by default if fencing is disabled, so that option is named, too.
     private List<Cause> blockCauses(Primitive primitive) {
         var found = new ArrayList<>(problems(primitive));
         if (found.isEmpty())
@@ -159,6 +161,7 @@ final class OwnCauses {
         if (owner.metaIsTrue("maintenance") || !owner.metaIsTrue("is-managed"))
             why.addAll(setting(owner, name));
         String value = primitive.meta(name).orElse("");
+        // The member has a setting of its own, which its unmanaged parent overrides.
         if (owner != primitive && !value.isEmpty())
             why.add(new Reason.Leftover(primitive.baseId(), name, value, owner.baseId()).asLeaf());
         if (primitive.isRemoved() && !options.stopRemoved())
@@ -222,6 +225,7 @@ final class OwnCauses {
             for (Node node : activity.active()) found.addAll(failures(primitive, node));
         if (activity.failed() && found.isEmpty()) found.addAll(failures(primitive));
         var nodes = DecidedPlan.names(activity.active());
+        // A resource is expected to be active on two nodes while it migrates.
         boolean migrates = activity.halfDone().isPresent() || activity.requiredNode().isPresent();
         if (nodes.size() < 2 || migrates) return found;
         Reason twice =
@@ -296,6 +300,8 @@ final class OwnCauses {
                 && !inventory.options().fencingEnabled();
     }
 
+    /// Returns a cause for each failed migration target that `wanted` accepts. The error comes from the history or, if that
+    /// has no such failure any more, from the report of `systoled`.
     List<Cause> failedMigrations(Resource resource, Predicate<AvoidedTarget> wanted) {
         var found = new ArrayList<Cause>();
         for (var failed : situation.of(resource).migrations().failedTargets()) {
@@ -350,6 +356,8 @@ final class OwnCauses {
     }
 
     /// Explains why the node can't run anything; empty if it can.
+    ///
+    /// @param known causes that the caller has already found, such as the failure of the node's connection
     List<Cause> unfit(Node node, List<Cause> known) {
         var condition = assignment.of(node);
         if (condition.isUsable()) return List.of();

@@ -34,10 +34,14 @@ public sealed interface Reason {
 
     // ---- The node.
 
-    /// @param detail why it must be fenced, in Pacemaker's words
+    /// The node can't run any resource.
+    ///
+    /// @param detail why the node must be fenced, in Pacemaker's words
+    /// @param answers whether the node is online
     record NodeUnfit(NodeName node, NodeState state, Optional<String> detail, boolean answers)
             implements Reason {}
 
+    /// Its score there is negative, because of the part `by`.
     record Banned(String resource, NodeName node, ScorePart by) implements Reason {}
 
     /// It may only run where a location names the node, and none names this one.
@@ -46,13 +50,20 @@ public sealed interface Reason {
     /// A location with `resource-discovery=exclusive` allows only these nodes.
     record Confined(String resource, String constraint, List<NodeName> nodes) implements Reason {}
 
+    /// The host has reported that it can't run this VM.
+    ///
     /// @param detail what the host has reported
     record HostUnfit(String resource, NodeName node, String detail) implements Reason {}
 
     /// A start would boot an image that lacks the guest's latest writes.
+    ///
+    /// @param target the disk's name in the guest
+    /// @param defined the image that the definition names
+    /// @param used the image that the guest has written to
     record DiskOutdated(String resource, String target, String defined, String used)
             implements Reason {}
 
+    /// The node is of a kind on which it can't run, such as the node inside a bundle.
     record NoNodeForIt(String resource, NodeName node, boolean insideBundle) implements Reason {}
 
     record TooManyFailures(String resource, NodeName node, int failCount, int migrationThreshold)
@@ -70,6 +81,9 @@ public sealed interface Reason {
 
     // ---- Other resources.
 
+    /// It must run with the partner, which will not be there.
+    ///
+    /// @param bond the constraint, group or container that ties the two
     /// @param partnerNodes where the partner is going to be, in that role
     record PartnerElsewhere(
             String resource,
@@ -80,6 +94,7 @@ public sealed interface Reason {
             List<NodeName> partnerNodes)
             implements Reason {}
 
+    /// It must not run with the partner, which will be there.
     record PartnerThere(String resource, NodeName node, String partner, ResourceLink bond)
             implements Reason {}
 
@@ -87,14 +102,17 @@ public sealed interface Reason {
     record PartnerBarred(String resource, NodeName node, String partner, ResourceLink bond)
             implements Reason {}
 
+    /// All `most` instances of the clone or bundle are on other nodes.
     record AllInstancesPlaced(String resource, int most) implements Reason {}
 
+    /// The node already has the `most` instances of the clone or bundle that it may have.
     record NodeIsFull(String resource, NodeName node, int most) implements Reason {}
 
     /// The partner's outcome, or its being blocked, affects the resource.
     record Follows(String resource, Tie tie, Optional<ResourceLink> bond, Outcome partnerOutcome)
             implements Reason {}
 
+    /// The clone lacks `interleave=true`, so each of its instances depends on all instances of the partner.
     record NotInterleaved(String resource, String partner) implements Reason {}
 
     /// One link of a chain of resources that wait without end.
@@ -112,6 +130,7 @@ public sealed interface Reason {
 
     // ---- The resource itself, on whatever node.
 
+    /// It starts because it is enabled, and nothing prevents that.
     record ShallRun(String resource) implements Reason {}
 
     record Starting(String resource) implements Reason {}
@@ -124,6 +143,7 @@ public sealed interface Reason {
     /// @param requested by its `target-role`; otherwise a failure or a drain keeps it stopped
     record Disabled(String resource, boolean requested) implements Reason {}
 
+    /// @param otherNode the node on which it is left running
     record Unmanaged(String resource, boolean maintenance, Optional<NodeName> otherNode)
             implements Reason {}
 
@@ -184,10 +204,14 @@ public sealed interface Reason {
     /// @param detail the agent's message
     record ChangeRejected(String resource, String detail) implements Reason {}
 
-    /// @param unset only `allow-migrate` is missing
+    /// It can't migrate live.
+    ///
+    /// @param unset it is a VM, and lacks `allow-migrate`
     record NotLive(String resource, String detail, boolean unset) implements Reason {}
 
     /// It is held on a node, or sent there, to avoid an interruption.
+    ///
+    /// @param sent true if it moves to `otherNode`, false if it stays there
     record Kept(String resource, NodeName otherNode, List<String> because, boolean sent)
             implements Reason {}
 
@@ -199,6 +223,7 @@ public sealed interface Reason {
 
     record TicketMissing(String resource, String ticket, boolean standby) implements Reason {}
 
+    /// `shutdown-lock` keeps it stopped until `otherNode` is back.
     record LockedElsewhere(String resource, NodeName otherNode) implements Reason {}
 
     record EverythingStopped() implements Reason {}
@@ -245,7 +270,10 @@ public sealed interface Reason {
     /// It is assigned to the node, but can't go there or stay there.
     record Prevented(String resource, NodeName node, List<String> because) implements Reason {}
 
+    /// It stays on the node.
+    ///
     /// @param contributions the constraints that favour the node
+    /// @param hasChoice false if no other node could run it
     record Stays(String resource, NodeName node, List<ScorePart> contributions, boolean hasChoice)
             implements Reason {}
 
@@ -278,6 +306,7 @@ public sealed interface Reason {
 
     record UnknownNode(String constraint, NodeName node) implements Reason {}
 
+    /// No node has the attribute that a rule tests, but there is one with this similar name.
     record SimilarAttribute(String name) implements Reason {}
 
     /// Its colocation with a promotable clone names no role, so an unpromoted instance satisfies it.
@@ -286,6 +315,7 @@ public sealed interface Reason {
     /// The resource is ordered after local storage on another node, but not colocated with that storage.
     record OnlyOrdered(String resource, String partner, NodeName otherNode) implements Reason {}
 
+    /// It has failed there, but less often than its `migration-threshold`.
     record FewFailures(String resource, NodeName node, int migrationThreshold) implements Reason {}
 
     // ---- Promotion.
@@ -297,6 +327,7 @@ public sealed interface Reason {
     record PromotionScore(String resource, NodeName node, String name, Optional<Score> score)
             implements Reason {}
 
+    /// The instance on `otherNode` is promoted instead, and `most` is the clone's `promoted-max`.
     record Outranked(
             String resource,
             NodeName node,
@@ -314,7 +345,8 @@ public sealed interface Reason {
     /// @param resource the owner of the meta-attribute; empty for the defaults of all resources
     record Setting(Optional<String> resource, String name, String value) implements Reason {}
 
-    /// A member of a group or clone has a setting that contradicts the setting of its parent, the `partner`.
+    /// A member of a group or clone has a setting that contradicts the setting of its parent, the `partner`. This has
+    /// nothing to do with the leftover of a migration.
     record Leftover(String resource, String name, String value, String partner) implements Reason {}
 
     record Option(String name, String value) implements Reason {}
@@ -398,7 +430,8 @@ public sealed interface Reason {
         OTHER
     }
 
-    /// The criterion that decides between nodes with equal scores.
+    /// The criteria that decide between nodes with equal scores: the resource already runs there (`STAYS`); or, depending
+    /// on `placement-strategy`, more free capacity (`ROOM`), fewer resources (`LOAD`) and the node's name, in that order.
     enum TieBreak {
         STAYS,
         ROOM_LOAD_NAME,

@@ -87,6 +87,7 @@ final class RoleCauses {
                         && location.by().points().isNegative();
     }
 
+    /// Explains that the rival was promoted instead of the instance, with the scores of both.
     private Cause outranked(Primitive instance, Clone clone, Node node, Primitive rival) {
         Node other = assignment.node(rival).orElseThrow();
         var why = new ArrayList<>(search.kept(rival));
@@ -127,6 +128,9 @@ final class RoleCauses {
         return found;
     }
 
+    /// Reads the promotion score that the agent has set, in the node attribute `master-NAME`. The name under which the
+    /// history knows the instance is tried first. With `container-attribute-target=host` the attribute is on the
+    /// container's host.
     static Reason.PromotionScore score(DecidedPlan decided, Primitive instance, Node node) {
         boolean usesHostAttribute =
                 instance.meta("container-attribute-target")
@@ -148,7 +152,7 @@ final class RoleCauses {
                 where.attribute(name).flatMap(Score::parse));
     }
 
-    /// The sum by which the instances were sorted.
+    /// Returns the final promotion score, by which the instances were sorted.
     private Score rank(Primitive instance) {
         for (ScoreLine line : assignment.scoreLines().reversed())
             if (line instanceof ScoreLine.Promotion it

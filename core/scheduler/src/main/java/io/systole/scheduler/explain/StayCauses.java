@@ -20,6 +20,8 @@ final class StayCauses {
         this.assignment = decided.assignment;
     }
 
+    /// Returns the preferences for other nodes that have no effect, and the constraints against this node that are
+    /// outweighed. If there are none, returns the plain reason that the resource stays.
     List<Cause> of(Primitive primitive, Node node) {
         var found = new ArrayList<Cause>();
         for (Reason.InVain it : preferredElsewhere(primitive, node))
@@ -48,9 +50,11 @@ final class StayCauses {
                 primitive.isUnique() ? ScorePart.positiveConstraints(scores, node) : List.of();
         var others =
                 scores.nodes().stream().filter(it -> it != node && assignment.of(it).isUsable());
-        boolean isTied =
+        // The scores of a resource with a parent or a colocation may exclude nodes only because its
+        // partners are not there. So they don't prove that no other node could run it.
+        boolean followsOthers =
                 primitive.parent().isPresent() || !decided.index.primaries(primitive).isEmpty();
-        boolean hasChoice = isTied || others.anyMatch(it -> !scores.of(it).isNegative());
+        boolean hasChoice = followsOthers || others.anyMatch(it -> !scores.of(it).isNegative());
         var stays = new Reason.Stays(primitive.plainName(), node.name(), wanted, hasChoice);
         return List.of(
                 stays.causedBy(

@@ -23,6 +23,8 @@ import java.util.Optional;
 
 /// Builds the [Summary] of a plan: the nodes that are fenced or shut down, and for each resource the one verb that describes what
 /// happens to it.
+///
+/// The choice of verbs and of their reasons mirrors the transition summary of Pacemaker's `crm_simulate`.
 final class Summarizer {
     private final Situation situation;
     private final Assignment assignment;
@@ -131,6 +133,8 @@ final class Summarizer {
             return assigned.isPresent() ? Role.STARTED : Role.STOPPED;
         }
 
+        /// Returns the stop to report: the one on the current node if the resource can start again, otherwise any. With
+        /// `multiple-active=stop_unexpected` the current node may have no stop, so another node's is used.
         private Optional<PlannedAction> stop() {
             boolean startable = start.isPresent() && plan.isRunnable(start.get());
             var there = plan.oldest(resource, Task.STOP, startable ? current : Optional.empty());
@@ -214,6 +218,10 @@ final class Summarizer {
             add(Verb.STOP, Optional.of(node), Optional.empty(), there, source);
         }
 
+        /// Adds a line to the summary.
+        ///
+        /// @param action the change counts as blocked if this action can't run
+        /// @param source the action whose reason is shown
         private void add(
                 Verb verb,
                 Optional<Node> from,
