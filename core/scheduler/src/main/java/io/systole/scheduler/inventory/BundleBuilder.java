@@ -22,6 +22,8 @@ final class BundleBuilder {
         this.builder = builder;
     }
 
+    /// Builds the bundle. Returns empty if the definition is invalid: the cluster can't reach the bundled primitive, or the
+    /// bundle is promotable and the primitive's agent is not.
     Optional<Bundle> build(BundleDefinition definition) {
         var layout = BundleLayout.of(definition);
         if (!layout.isReachable()) return Optional.empty();
@@ -117,6 +119,8 @@ final class BundleBuilder {
                     .orElse(Map.of());
         }
 
+        /// Creates the replica's guest node and the connection to it. Both get the replica's id, or Pacemaker's substitute
+        /// name if a resource already has that id.
         private Primitive connection(
                 Primitive instance, Primitive container, int number, Place place) {
             String name = parts.replicaId(number);

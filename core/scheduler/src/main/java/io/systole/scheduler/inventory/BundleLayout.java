@@ -27,6 +27,7 @@ record BundleLayout(
         Optional<String> controlPort,
         List<Port> ports,
         List<Mount> mounts) {
+    /// The default port of Pacemaker Remote.
     static final String DEFAULT_PORT = "3121";
 
     record Port(String source, String target) {}
@@ -38,17 +39,19 @@ record BundleLayout(
         var container = definition.container();
         var network = definition.network().orElse(Map.of());
         var replicas = BundleReplicas.of(container, network);
-        int written = LenientParser.atLeast(container.getOrDefault("replicas-per-host", "1"), 1);
+        int configuredPerHost = LenientParser.atLeast(container.getOrDefault("replicas-per-host", "1"), 1);
         var first = Optional.ofNullable(network.get("ip-range-start"));
         var controlPort = Optional.ofNullable(network.get("control-port"));
-        boolean corrected = controlPort.isPresent() && first.isEmpty();
+        // Without addresses of their own, two replicas on one host would need the same control
+        // port.
+        boolean sharesHostPort = controlPort.isPresent() && first.isEmpty();
         return new BundleLayout(
                 definition,
                 replicas.promotedMax(),
                 replicas.wanted(),
                 replicas.count(),
-                corrected ? 1 : written,
-                written > 1,
+                sharesHostPort ? 1 : configuredPerHost,
+                configuredPerHost > 1,
                 replicas.addresses(),
                 controlPort,
                 ports(definition, controlPort.orElse(DEFAULT_PORT)),
@@ -89,6 +92,8 @@ record BundleLayout(
         return List.copyOf(ports);
     }
 
+    /// Returns the configured mounts. With a bundled primitive, Pacemaker Remote runs in the container, and also gets its
+    /// key and a log directory.
     private static List<Mount> mounts(BundleDefinition definition) {
         var mounts = new ArrayList<Mount>();
         boolean needsLog = true;

@@ -16,7 +16,8 @@ import java.util.Optional;
 
 /// Defines the resources a bundle implies: containers, addresses, connections and the clone of the bundled primitive.
 ///
-/// Digests of these definitions are compared with those of running resources, so every space counts.
+/// All names and values mirror Pacemaker's, down to each space. The digests of these definitions are compared with those of
+/// running resources, so any difference would restart the containers.
 final class BundleParts {
     private final BundleLayout layout;
     private final String id;

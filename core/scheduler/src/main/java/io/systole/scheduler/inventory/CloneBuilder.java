@@ -32,6 +32,7 @@ final class CloneBuilder {
         this.builder = builder;
     }
 
+    /// Builds the clone with its instances. Returns empty if the clone is promotable, but none of its agents is.
     Optional<Clone> build(CloneDefinition written, @Nullable Collective parent) {
         var definition = written.legacyMaster() ? promotable(written) : written;
         var meta = builder.meta(definition, parent);
@@ -46,6 +47,7 @@ final class CloneBuilder {
         boolean unique = asksForUnique && !forcedAnonymous;
         var copies = copies(definition.id(), meta, promotable, unique, forcedAnonymous);
         var options = builder.options(definition, parent, meta, unique, promotable);
+        // The instances inherit these two values. As in Pacemaker, their default stickiness is 1.
         meta.putIfAbsent("resource-stickiness", "1");
         meta.put("globally-unique", Boolean.toString(asksForUnique));
 
@@ -61,6 +63,7 @@ final class CloneBuilder {
                                 false,
                                 copies,
                                 forcedAnonymous));
+        // Even with `clone-max=0` there is one instance, which counts as removed.
         for (int number = 0; number < Math.max(copies.max(), 1); number++) addInstance(clone);
         return Optional.of(clone);
     }

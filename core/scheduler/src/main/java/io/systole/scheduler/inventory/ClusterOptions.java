@@ -12,6 +12,8 @@ import java.util.Optional;
 /// @param raw              all properties as written (the graph's header quotes some)
 /// @param noQuorum         `fence` is already replaced by STOP if fencing is disabled or the partition never had quorum
 /// @param fencingAction    `reboot` or `off`
+/// @param stopRemoved      whether resources that are no longer configured are stopped
+/// @param cancelRemoved    whether recurring operations that are no longer configured are cancelled
 /// @param unfencing        whether any resource requires or provides unfencing
 /// @param health           how node health is converted to scores
 public record ClusterOptions(

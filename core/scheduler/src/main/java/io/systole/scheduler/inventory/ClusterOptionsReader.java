@@ -71,12 +71,13 @@ final class ClusterOptionsReader {
             case "ignore" -> NoQuorum.IGNORE;
             case "demote" -> NoQuorum.DEMOTE;
             case "fence", "suicide" ->
-                    fencing && (cib.hasQuorum() || mayPanic()) ? NoQuorum.FENCE : NoQuorum.STOP;
+                    fencing && (cib.hasQuorum() || hasLostQuorum()) ? NoQuorum.FENCE : NoQuorum.STOP;
             default -> NoQuorum.STOP;
         };
     }
 
-    private boolean mayPanic() {
+    /// Whether the partition had quorum earlier. Pacemaker's controller then sets `no-quorum-panic`.
+    private boolean hasLostQuorum() {
         String panic = cib.attribute("no-quorum-panic", "0");
         return LenientParser.integer(panic).orElse(0) != 0;
     }
@@ -133,6 +134,7 @@ final class ClusterOptionsReader {
         return text(name, legacy).flatMap(LenientParser::bool).orElse(otherwise);
     }
 
+    /// Returns the duration; zero (`ONCE`) if it is not set.
     private Interval interval(String name) {
         return text(name, name).flatMap(Interval::parse).orElse(Interval.ONCE);
     }

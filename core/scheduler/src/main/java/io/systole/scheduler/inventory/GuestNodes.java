@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds remote and guest nodes through their connection resources.
+/// Finds the remote and guest nodes that the resources imply. A remote node has a configured connection resource. A guest
+/// node is a VM with the meta-attribute `remote-node`, and gets an implicit connection.
 ///
-/// Guest nodes are recognised only in literal `meta_attributes` of top-level primitives and of members of top-level
-/// groups. Rules, references and templates are ignored. A later pair replaces an earlier one.
+/// As in Pacemaker, guest nodes are recognised only in literal `meta_attributes` of top-level primitives and of members of
+/// top-level groups. Rules, references and templates are ignored. A later pair replaces an earlier one.
 final class GuestNodes {
     private final NodeRegistry nodes;
     private final List<PrimitiveDefinition> connections = new ArrayList<>();

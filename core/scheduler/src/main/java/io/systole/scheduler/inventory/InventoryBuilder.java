@@ -66,6 +66,7 @@ public final class InventoryBuilder {
         resources.mutableTopLevel().sort(Comparator.comparingInt(Resource::priority).reversed());
     }
 
+    /// Gives each primitive its launcher: the VM or container that its meta-attribute `container` names.
     private void resolveLaunchers(Resource resource) {
         resource.forEachPrimitive(primitive -> {
             if (primitive.launcher().isPresent()) return;
@@ -233,6 +234,7 @@ public final class InventoryBuilder {
         return parameters.of(resource, node);
     }
 
+    /// Returns the finished inventory, with the nodes and resources that were added so far.
     public Inventory freeze() {
         return new Inventory(
                 cib,

@@ -27,18 +27,18 @@ final class MetaAttributes {
 
     Map<String, String> of(ResourceDefinition definition, @Nullable Collective parent) {
         var table = new LinkedHashMap<>(definition.attributes());
-        var c = context.forAgent(agent(definition));
-        NameValueTable.fill(table, definition.metaAttributes(), c);
+        var agentContext = context.forAgent(agent(definition));
+        NameValueTable.fill(table, definition.metaAttributes(), agentContext);
         if (parent == null) {
-            NameValueTable.fill(table, defaults, c);
+            NameValueTable.fill(table, defaults, agentContext);
             return table;
         }
         var inherited = new LinkedHashMap<String, String>();
         for (Collective at = parent; at != null; at = at.parent().orElse(null)) {
-            NameValueTable.fill(inherited, at.definition().metaAttributes(), c);
+            NameValueTable.fill(inherited, at.definition().metaAttributes(), agentContext);
         }
         inherited.forEach(table::putIfAbsent);
-        NameValueTable.fill(table, defaults, c);
+        NameValueTable.fill(table, defaults, agentContext);
         parent.mutableMeta().forEach(table::putIfAbsent);
         return table;
     }

@@ -112,8 +112,9 @@ public final class Node {
         return isPacemakerRemote() || connection != null;
     }
 
-    /// The index of the first resource created after this node became a bundle's node; `Integer.MAX_VALUE` if it never
-    /// did. Earlier resources treat it as an ordinary node.
+    /// Returns the index of the first resource created after this node became a bundle's node; `Integer.MAX_VALUE` if it
+    /// never did. Earlier resources treat it as an ordinary node. This mirrors Pacemaker, whose initial scores depend on
+    /// the order in which nodes and resources are created.
     public int bundleNodeSince() {
         return bundleNodeSince;
     }

@@ -78,15 +78,16 @@ public final class OperationOptions {
         return Duration.ofMillis(Long.parseLong(meta.getOrDefault("timeout", "20000")));
     }
 
-    /// Returns the response to a failure: `on-fail`, or its default.
+    /// Returns the response to a failure: `on-fail`, or its default. As in Pacemaker, a failure of an established connection
+    /// to a remote node resets that node by default, and only stops the connection if the connection is unmanaged.
     ///
     /// @param managed whether the cluster may act on the resource
     public OnFail onFail(boolean managed) {
-        boolean ofConnection =
+        boolean isRemoteNodeConnection =
                 resource instanceof Primitive primitive
                         && primitive.isConnection()
                         && primitive.launcher().isEmpty();
-        boolean resetsRemote = ofConnection && !isProbe() && !task.equals(Task.START);
+        boolean resetsRemote = isRemoteNodeConnection && !isProbe() && !task.equals(Task.START);
         if (resetsRemote && !managed) return OnFail.STOP;
         return configured()
                 .orElseGet(() ->
@@ -101,6 +102,8 @@ public final class OperationOptions {
         return cluster.sbd() == Sbd.WATCHDOG_ONLY && onFail(true) == OnFail.FENCE;
     }
 
+    /// Returns the configured `on-fail`. `restart-container` is ignored outside a container, and `fence` becomes `stop` if
+    /// fencing is disabled.
     private Optional<OnFail> configured() {
         return Optional.ofNullable(meta.get("on-fail"))
                 .flatMap(OnFail::parse)
@@ -113,6 +116,7 @@ public final class OperationOptions {
                         });
     }
 
+    /// Returns the default for a resource inside a VM or container, which is to restart that; otherwise returns `other`.
     private OnFail defaultOr(OnFail other) {
         return hasLauncher() ? OnFail.RESTART_CONTAINER : other;
     }

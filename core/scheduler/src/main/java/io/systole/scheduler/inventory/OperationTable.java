@@ -81,10 +81,10 @@ final class OperationTable {
                 resource instanceof Primitive primitive
                         ? Optional.of(primitive.agent())
                         : Optional.<AgentName>empty();
-        var c = context.forAgent(agent).forOperation(task, interval);
+        var operationContext = context.forAgent(agent).forOperation(task, interval);
         var table = new LinkedHashMap<String, String>();
         definition.ifPresent(op -> {
-            NameValueTable.fill(table, op.metaAttributes(), c);
+            NameValueTable.fill(table, op.metaAttributes(), operationContext);
             table.putAll(op.attributes());
         });
         if (isProbe(task, interval)
@@ -94,7 +94,7 @@ final class OperationTable {
                     .flatMap(monitor -> monitor.attribute("timeout"))
                     .ifPresent(timeout -> table.put("timeout", timeout));
         }
-        NameValueTable.fill(table, defaults, c);
+        NameValueTable.fill(table, defaults, operationContext);
 
         table.remove("id");
         if (interval.isRecurring()) table.put("interval", Long.toString(interval.millis()));
@@ -213,6 +213,8 @@ final class OperationTable {
         return last;
     }
 
+    /// Converts `start-delay` to milliseconds. Without that option, `interval-origin` delays a recurring operation until
+    /// the origin, or until the next whole number of intervals after it.
     private void setStartDelay(Map<String, String> table, Interval interval) {
         String delay = table.get("start-delay");
         if (delay != null) {
@@ -225,8 +227,8 @@ final class OperationTable {
         RuleDateParser.parse(origin, context.now())
                 .ifPresent(from -> {
                     long seconds = Math.max(interval.millis() / 1000, 1);
-                    long late = (context.now().getEpochSecond() - from.getEpochSecond()) % seconds;
-                    long wait = late <= 0 ? -late : seconds - late;
+                    long sinceLastRun = (context.now().getEpochSecond() - from.getEpochSecond()) % seconds;
+                    long wait = sinceLastRun <= 0 ? -sinceLastRun : seconds - sinceLastRun;
                     table.put("start-delay", Long.toString(wait * 1000));
                 });
     }

@@ -32,18 +32,18 @@ final class Parameters {
             known = new OfResource(dependsOnNode(resource));
             byResource.set(resource.index(), known);
         }
-        int place =
+        int slot =
                 known.dependsOnNode
                         ? node.map(it -> it.index() + 1).orElse(WITHOUT_NODE)
                         : WITHOUT_NODE;
-        while (known.tables.size() <= place) known.tables.add(null);
-        var table = known.tables.get(place);
+        while (known.tables.size() <= slot) known.tables.add(null);
+        var table = known.tables.get(slot);
         if (table == null) {
-            var c = node.map(it -> context.onNode(it.attributes())).orElse(context);
+            var nodeContext = node.map(it -> context.onNode(it.attributes())).orElse(context);
             table =
                     Collections.unmodifiableMap(
-                            evaluate(resource.definition(), resource.parent().orElse(null), c));
-            known.tables.set(place, table);
+                            evaluate(resource.definition(), resource.parent().orElse(null), nodeContext));
+            known.tables.set(slot, table);
         }
         return table;
     }

@@ -30,6 +30,7 @@ public abstract sealed class Resource permits Primitive, Collective {
     /// Options of every kind of resource, resolved from its own and inherited meta-attributes and the defaults.
     ///
     /// @param priority        resources with a higher one are placed first
+    /// @param critical        the meta-attribute `critical`: the default `influence` of its colocations
     /// @param unmanaged       the cluster must not act on it (`is-managed`, `maintenance`, the cluster's maintenance
     ///                        mode)
     /// @param maintenance     unmanaged because of maintenance
@@ -170,7 +171,8 @@ public abstract sealed class Resource permits Primitive, Collective {
         return removed;
     }
 
-    /// Returns how many nodes existed when the resource was created. These are the nodes with a smaller index.
+    /// Returns how many nodes existed when the resource was created. These are the nodes with a smaller index. Some of
+    /// Pacemaker's rules consider only these nodes, and not those that a later bundle or history adds.
     public int nodesAtCreation() {
         return nodesAtCreation;
     }

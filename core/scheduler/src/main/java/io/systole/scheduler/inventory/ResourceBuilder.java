@@ -80,6 +80,7 @@ final class ResourceBuilder {
     }
 
     Primitive primitive(PrimitiveDefinition definition, Place place) {
+        // Only the clone inside a bundle has a parent. There the container carries the utilization.
         boolean inContainer = place.parent instanceof Clone clone && clone.parent().isPresent();
         return primitive(definition, place, inContainer ? Map.of() : utilization(definition));
     }
@@ -149,6 +150,7 @@ final class ResourceBuilder {
 
     private Resource.Options options(
             ResourceDefinition definition, Place place, Map<String, String> meta) {
+        // Outside a clone a resource is unique, and not promotable.
         if (place.parent == null || !(place.parent.top() instanceof Clone clone)) {
             return optionsReader.read(definition, place.parent, meta, true, false, false);
         }
@@ -183,10 +185,11 @@ final class ResourceBuilder {
         return table;
     }
 
+    /// Whether `allow-migrate` is true. As in Pacemaker, that is the default for the connection to a remote node.
     private static boolean isMigratable(PrimitiveDefinition definition, Map<String, String> meta) {
-        boolean floatingConnection =
+        boolean isRemoteNodeConnection =
                 definition.agent().isRemoteConnection() && !meta.containsKey("container");
-        if (floatingConnection && !meta.containsKey("allow-migrate")) return true;
+        if (isRemoteNodeConnection && !meta.containsKey("allow-migrate")) return true;
         return ResourceOptionsReader.isTrue(meta, "allow-migrate");
     }
 

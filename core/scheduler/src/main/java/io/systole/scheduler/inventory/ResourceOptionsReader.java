@@ -43,6 +43,7 @@ final class ResourceOptionsReader {
                 isDefault(meta, "resource-stickiness") ? 0 : score(meta, "resource-stickiness", 0),
                 migrationThreshold(meta),
                 requires(definition, meta),
+                // As in Pacemaker, `reconnect_interval` replaces `failure-timeout`.
                 reconnect.orElseGet(() -> interval(meta, "failure-timeout")),
                 reconnect,
                 targetRole(meta, topPromotable),
@@ -103,6 +104,8 @@ final class ResourceOptionsReader {
         return Optional.of(interval(table, "reconnect_interval"));
     }
 
+    /// Returns `requires`, with Pacemaker's defaults. Fence devices and connections need only quorum. Other resources need
+    /// the strongest condition that the cluster uses: unfencing, fencing or quorum.
     private Requires requires(ResourceDefinition definition, Map<String, String> meta) {
         boolean fenceDevice = false;
         boolean connection = false;
@@ -128,6 +131,7 @@ final class ResourceOptionsReader {
         };
     }
 
+    /// Returns `target-role` if it limits the role that the resource may get, otherwise UNKNOWN.
     private static Role targetRole(Map<String, String> meta, boolean topPromotable) {
         return switch (Role.parse(meta.getOrDefault("target-role", ""))) {
             case STOPPED -> Role.STOPPED;

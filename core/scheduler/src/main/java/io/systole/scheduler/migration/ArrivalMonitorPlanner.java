@@ -76,6 +76,7 @@ public final class ArrivalMonitorPlanner {
         }
     }
 
+    /// Returns the node on which the resource has arrived in an earlier transition, if the monitor has not run there yet.
     private static Optional<Node> missedCheck(ResourceActivity activity) {
         boolean isHealthy =
                 activity.managed() && !activity.failed() && activity.requiredNode().isEmpty();

@@ -58,11 +58,17 @@ public final class ChangeMonitorPlanner {
         monitor.setMeta("on-fail", "ignore");
     }
 
+    /// Adds the change monitor to the draft, and returns it.
+    ///
+    /// @param checkNumber the number of the attempt, or [ChangeMonitor#REMINDER] for a monitor that only passes the current
+    ///     parameters to the host
     static Action check(
             PlanDraft draft, Situation situation, Primitive resource, Node node, int checkNumber) {
         String key = resource.id() + "_" + ChangeMonitor.NAME + "_0";
         Action check = draft.obtainKeyed(resource, key, Task.MONITOR, node, Necessity.REQUIRED);
         check.setMeta(ChangeMonitor.NAME, Integer.toString(checkNumber));
+        // A reminder may also run for a resource whose parameters never changed; it gets no mark
+        // then.
         if (checkNumber != ChangeMonitor.REMINDER || situation.of(resource).change().isKept())
             check.setMeta(ChangeMonitor.KEPT, "1");
         if (situation.of(resource).role() == Role.PROMOTED)

@@ -18,6 +18,8 @@ import io.systole.scheduler.situation.Situation;
 /// source, and a pseudo-start for actions that wait until the resource is up on the target.
 ///
 /// Every move has a stop and a start; this class only makes them part of the migration.
+///
+/// `draft.order(side(a), side(b), …)` puts `a` before `b`; each [OrderFlag] says what else that implies.
 public final class LiveMigrationActions {
     private final PlanDraft draft;
     private final Primitive resource;
@@ -43,6 +45,7 @@ public final class LiveMigrationActions {
         start.setPseudo(true);
         start.setMigratable(true);
         stop.setMigratable(true);
+        // A resumed migration has run its `migrate_to` in an earlier transition.
         if (move.resumed()) {
             Action migrateFrom = migrationAction(Task.MIGRATE_FROM);
             migrateFrom.setPrerequisite(start.prerequisite());
@@ -54,6 +57,8 @@ public final class LiveMigrationActions {
             Action migrateTo = migrationAction(Task.MIGRATE_TO);
             migrationAction(Task.MIGRATE_FROM);
             migrateTo.setPrerequisite(start.prerequisite());
+            // As in Pacemaker, the history must show a running migration if the transition is
+            // aborted.
             if (!resource.isConnection()) migrateTo.setMeta("record-pending", "true");
             draft.order(
                     side(resource, Task.MONITOR), side(resource, Task.MIGRATE_TO), OrderFlag.PLAIN);
@@ -83,6 +88,8 @@ public final class LiveMigrationActions {
         action.setMeta("migrate_source", move.from().name().value());
         action.setMeta("migrate_target", move.to().name().value());
         MigrationTimeout.setOn(action, situation, resource, move);
+        // The step notes how many failures in a row there will be if it fails. The next plan reads
+        // that count from the history, for the backoff.
         if (situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
             action.setMeta(
                     MigrationMeta.FAILURES,

@@ -30,18 +30,18 @@ public final class MigrationHistoryCleanup {
     /// Plans the deletions. Call this only when the cluster has nothing else to do.
     ///
     /// @return the deletions, and the monitors that [RememberedParameters] adds
-    public static List<Action> planDeletions(PlanDraft draft, ProbeScope discovery) {
-        Situation situation = discovery.situation();
+    public static List<Action> planDeletions(PlanDraft draft, ProbeScope probeScope) {
+        Situation situation = probeScope.situation();
         var deletions = new ArrayList<Action>();
         for (Resource resource : situation.inventory().topLevel())
             resource.forEachPrimitive(
-                    primitive -> deletions.addAll(planDeletions(draft, discovery, primitive)));
+                    primitive -> deletions.addAll(planDeletions(draft, probeScope, primitive)));
         return List.copyOf(deletions);
     }
 
     private static List<Action> planDeletions(
-            PlanDraft draft, ProbeScope discovery, Primitive resource) {
-        Situation situation = discovery.situation();
+            PlanDraft draft, ProbeScope probeScope, Primitive resource) {
+        Situation situation = probeScope.situation();
         var activity = situation.of(resource);
         boolean isSettled =
                 activity.managed()
@@ -59,13 +59,15 @@ public final class MigrationHistoryCleanup {
                 resource.isUnique()
                         ? nodesToForget(situation, histories, remembered.outdated())
                         : List.of();
-        if (nodes.stream().allMatch(node -> discovery.isProbed(resource, node)))
+        if (nodes.stream().allMatch(node -> probeScope.isProbed(resource, node)))
             for (Node node : nodes)
                 actions.add(draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED));
         remembered.planReminder(draft, actions).ifPresent(actions::add);
         return actions;
     }
 
+    /// Returns the nodes whose histories are to be deleted: all that have recorded a migration or former parameters.
+    /// Returns none if no history is misleading, or if one of these nodes can't delete its history now.
     private static List<Node> nodesToForget(
             Situation situation,
             List<OperationHistory> histories,
@@ -75,7 +77,7 @@ public final class MigrationHistoryCleanup {
         for (OperationHistory history : histories) {
             if (!hasMigration(history)) continue;
             nodes.add(history.node());
-            nodes.addAll(withWrongCount(history, histories));
+            nodes.addAll(targetsWithWrongFailureCount(history, histories));
             isOutdated |=
                     hasBrokenMigration(history.entries()) || isArrivalMissing(history, histories);
         }
@@ -88,7 +90,7 @@ public final class MigrationHistoryCleanup {
 
     /// Returns the target of an aborted migration, if its probe was planned before the report of the abort arrived. That probe
     /// counts the migration as a failure, and would be believed once the source's history is gone.
-    private static List<Node> withWrongCount(
+    private static List<Node> targetsWithWrongFailureCount(
             OperationHistory source, List<OperationHistory> histories) {
         var targets = new ArrayList<Node>();
         for (HistoryEntry aborted : source.entries())
@@ -107,6 +109,7 @@ public final class MigrationHistoryCleanup {
         return false;
     }
 
+    /// Whether a step of a migration has failed, or a successful `migrate_to` lacks the stop that ends the migration.
     private static boolean hasBrokenMigration(List<HistoryEntry> entries) {
         for (HistoryEntry entry : entries) {
             if (!entry.task().isMigration() || entry.isPending()) continue;

@@ -43,6 +43,7 @@ final class RememberedParameters {
                         && histories.stream()
                                 .filter(it -> activity.active().contains(it.node()))
                                 .noneMatch(this::awaitsRestart);
+        // Without histories, the other methods find nothing to do.
         this.histories =
                 applies
                         ? histories.stream()
@@ -101,6 +102,7 @@ final class RememberedParameters {
             // A deletion aborts the transition, and then only steps of the highest priority begin.
             check.setPriority(Score.INFINITY.points());
             deletion.ifPresent(first -> draft.relate(first, check, OrderFlag.PLAIN));
+            // Marks the monitor's orders as inputs of the graph.
             check.before().forEach(Relation::take);
             return Optional.of(check);
         }

@@ -45,8 +45,10 @@ final class EvidenceRules {
     /// How long a migration may continue after its agent has ended, unless the [TransferMode] lets it outlive the agent.
     private static final Duration MAX_SETTLING_TIME = Duration.ofSeconds(20);
 
+    /// The bounds of the pause between two rounds of probes while libvirt may still be copying.
     private static final long SHORTEST_PAUSE_SECONDS = 5;
     private static final long LONGEST_PAUSE_SECONDS = 60;
+    /// How long to wait for `systoled` to report the error of a failed migration.
     private static final long REPORT_SECONDS = 15;
 
     /// One end of the migration, and what it has reported since.
@@ -98,7 +100,8 @@ final class EvidenceRules {
                 .or(this::brokenPostCopy);
     }
 
-    /// Returns the node whose copy must be stopped if the source never answers.
+    /// Returns the target if its copy must be stopped should the source never answer. After a failed migration that copy may
+    /// be paused and incomplete, and a probe would still report it as running.
     Optional<Node> suspectCopy() {
         boolean isSuspect =
                 (attempt.isDenied() || mayHaveBrokenPostCopy())
@@ -159,6 +162,8 @@ final class EvidenceRules {
             return Optional.empty();
         long pause = Math.clamp(age / 10, SHORTEST_PAUSE_SECONDS, LONGEST_PAUSE_SECONDS);
         boolean isDue = inventory.now().getEpochSecond() - pause >= answered;
+        // Asks for a new plan when the pause ends, unless the answer's time is implausibly far
+        // ahead.
         if (!isDue && answered <= inventory.now().plus(Duration.ofDays(1)).getEpochSecond())
             inventory.changes().at(Instant.ofEpochSecond(answered + pause));
         return conclude(
@@ -168,7 +173,7 @@ final class EvidenceRules {
                 isDue ? ends().map(End::node).toList() : List.of());
     }
 
-    /// Row 5 of the table.
+    /// Row 5 of the table. On a lost source the guest counts as running until that host is fenced.
     private Optional<MigrationConclusion> withoutSource() {
         if (source.isReachable()
                 || source.report().answer() == ProbeAnswer.ABSENT
@@ -180,7 +185,7 @@ final class EvidenceRules {
                 List.of());
     }
 
-    /// Row 6 of the table.
+    /// Row 6 of the table. There is no restart if libvirt's error shows that nothing was copied.
     private Optional<MigrationConclusion> brokenPostCopy() {
         boolean applies =
                 isPostCopy()
@@ -199,6 +204,7 @@ final class EvidenceRules {
 
     /// Whether to wait for `systoled` to report libvirt's error. The report comes only after the failure is recorded, so the
     /// probes may finish first.
+    /// Also asks for a new plan at the end of the wait.
     private boolean awaitsReport() {
         long age = inventory.now().getEpochSecond() - attempt.entry().end();
         boolean awaits =

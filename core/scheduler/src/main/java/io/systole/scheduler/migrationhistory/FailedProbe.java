@@ -30,7 +30,7 @@ public final class FailedProbe {
             Predicate<String> isReachable) {
         if (status.isUneventful(resource)) return false;
         var entries = status.entries(host, resource);
-        return isFailedProbeOrStop(latest(entries))
+        return isFailedProbeOrStop(latestResult(entries))
                 && (entries.stream().noneMatch(FailedProbe::impliesStart) || hasLeftBefore(entries))
                 && status.nodes().stream()
                         .filter(other -> !other.equalsIgnoreCase(host))
@@ -41,10 +41,10 @@ public final class FailedProbe {
     /// Whether the resource migrated away, and only the stop that cleans up afterwards failed.
     private static boolean hasLeftBefore(List<HistoryEntry> entries) {
         // A failure is recorded twice: as the last operation, and as the last failure.
-        return latest(entries)
+        return latestResult(entries)
                 .filter(last -> last.task().equals(Task.STOP))
                 .flatMap(stop ->
-                        latest(
+                        latestResult(
                                 entries.stream()
                                         .filter(it -> it.callId() != stop.callId())
                                         .toList()))
@@ -52,7 +52,7 @@ public final class FailedProbe {
                 .isPresent();
     }
 
-    private static Optional<HistoryEntry> latest(List<HistoryEntry> entries) {
+    private static Optional<HistoryEntry> latestResult(List<HistoryEntry> entries) {
         return HistoryOrder.newest(entries, FailedProbe::isRelevant);
     }
 
@@ -61,6 +61,7 @@ public final class FailedProbe {
                 && (entry.task().changesState() || entry.task().equals(Task.MONITOR));
     }
 
+    /// Whether the entry shows that the resource was started on its node at some time.
     private static boolean impliesStart(HistoryEntry entry) {
         return switch (entry.task()) {
             case Task.START, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM -> true;
@@ -80,7 +81,7 @@ public final class FailedProbe {
     /// its target. A probe does not count if it was repeated because another host has lost its history. Such a probe may have
     /// found a paused domain that a failed migration has left.
     private static boolean runsOn(List<HistoryEntry> entries) {
-        return latest(entries)
+        return latestResult(entries)
                 .filter(it -> runs(it) && !(it.note() instanceof StepNumber.Note.RepeatedProbe))
                 .isPresent();
     }

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /// @param attempt  the number of the change monitor
 /// @param answer   the confirmation's result in words; empty before there is one
 public record InconclusiveChange(Stage stage, int attempt, String answer) {
+    /// The interval of the confirmation: 30.001 s, which a configured monitor is unlikely to have.
     public static final Interval INTERVAL = new Interval(30_001);
 
     public enum Stage {
@@ -38,6 +39,9 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
         WITHDRAWN
     }
 
+    /// Reads the state from one node's history. Returns empty if the change monitor has found the VM or has timed out, if a
+    /// confirmation could make SBD reset the host, or if a recurring monitor has reliably reported "not running".
+    ///
     /// @param entries of one node, oldest first
     public static Optional<InconclusiveChange> read(
             InventoryBuilder inventory, Primitive resource, Node node, List<HistoryEntry> entries) {

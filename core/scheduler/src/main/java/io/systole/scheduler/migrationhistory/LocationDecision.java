@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Decides where a resource runs after an uncertain migration, from the probe results of the source and the possible targets.
+/// [UncertainMigrations] collects these results, and summarizes the decision table.
 ///
 /// @param source the node that the resource was to leave; empty if that node no longer exists
 /// @param others the target, or every node that may be the target if it is unknown
@@ -96,6 +97,7 @@ record LocationDecision(
         return places;
     }
 
+    /// Returns the answer among the other nodes that speaks most for the resource being there. It selects the source's row.
     private ProbeAnswer clearestAnswer() {
         for (var answer : List.of(ProbeAnswer.RUNS, ProbeAnswer.FAILED, ProbeAnswer.LOST))
             if (others.containsValue(answer)) return answer;

@@ -17,6 +17,7 @@ final class NodeReport {
     private final RecordedMigration attempt;
     private final String host;
     private final List<HistoryEntry> entries;
+    /// This node's own record of the attempt: the attempt's entry or, on the source, the matching `migrate_to`.
     private final Optional<HistoryEntry> ownEntry;
 
     NodeReport(
@@ -87,6 +88,8 @@ final class NodeReport {
                 .anyMatch(this::isAnswer);
     }
 
+    /// Returns the node's newest answer. Without one, a successful arrival counts as `RUNS`; otherwise the answer is
+    /// `OPEN`.
     ProbeAnswer answer() {
         return HistoryOrder.newest(entries, this::isAnswer)
                 .map(NodeReport::meaning)
@@ -163,7 +166,9 @@ final class NodeReport {
         };
     }
 
-    /// Operations on one node are numbered. Entries of different nodes are compared by transition or by time.
+    /// Whether the entry is newer than the attempt. Operations on one node are numbered, so the node's own record of the
+    /// attempt is compared first. Entries of different nodes are compared by transition or by time. A tie counts as later
+    /// only if the entry also follows the node's own record.
     private boolean isLater(HistoryEntry entry) {
         if (ownEntry.filter(it -> it == entry || it.id().equals(entry.id())).isPresent())
             return false;

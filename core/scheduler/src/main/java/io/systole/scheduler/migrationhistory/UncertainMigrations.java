@@ -63,7 +63,7 @@ public final class UncertainMigrations {
     public boolean isOutdated(MigratedResource subject, HistoryEntry entry, String host) {
         return status.migrations(subject.name()).stream()
                 .filter(it -> it.entry() == entry && it.host().equals(host) && !isUntraceable(it))
-                .anyMatch(it -> it.hasFailed() || (hasLeft(it) && isOver(it, subject)));
+                .anyMatch(it -> it.hasFailed() || (isSuccessfulDeparture(it) && isOver(it, subject)));
     }
 
     /// Returns the sources and targets of uncertain migrations that have left the cluster while the resource may have run on
@@ -89,7 +89,7 @@ public final class UncertainMigrations {
         };
     }
 
-    private static boolean hasLeft(RecordedMigration attempt) {
+    private static boolean isSuccessfulDeparture(RecordedMigration attempt) {
         return attempt.isDeparture() && attempt.namesBothNodes() && attempt.entry().succeeded();
     }
 
@@ -127,6 +127,8 @@ public final class UncertainMigrations {
         return new NodeReport(attempt, host, status, subject);
     }
 
+    /// Handles a migration that is still under way first, then the newest uncertain one, then the leftovers of earlier
+    /// ones.
     private Optional<MigrationConclusion> find(MigratedResource subject, Primitive resource) {
         var attempts =
                 status.migrations(subject.name()).stream().filter(subject::isAffectedBy).toList();
@@ -142,15 +144,15 @@ public final class UncertainMigrations {
                     && (latest == null
                             || latest.entry().lastChange() <= attempt.entry().lastChange()))
                 latest = attempt;
-        return latest == null ? migratedOn(attempts, subject) : decide(latest, subject, resource);
+        return latest == null ? leftoverOfEarlierMigration(attempts, subject) : decide(latest, subject, resource);
     }
 
     /// Handles a resource that has left the source, and has since migrated again or been started. Its arrival was never recorded.
     /// No node needs to be probed. What may be left on the source is stopped.
-    private Optional<MigrationConclusion> migratedOn(
+    private Optional<MigrationConclusion> leftoverOfEarlierMigration(
             List<RecordedMigration> attempts, MigratedResource subject) {
         return attempts.stream()
-                .filter(it -> hasLeft(it) && !nodeReport(it, it.source(), subject).hasNewerResult())
+                .filter(it -> isSuccessfulDeparture(it) && !nodeReport(it, it.source(), subject).hasNewerResult())
                 .filter(it ->
                         isSuperseded(it, subject) || hasArrivedFromTarget(it, attempts, subject))
                 .flatMap(it -> inventoryBuilder.node(it.source()).stream())
@@ -191,7 +193,7 @@ public final class UncertainMigrations {
     /// Whether the resource has arrived, and what is left on the source is being stopped right now. The source then does not
     /// count as a second node on which the resource runs.
     private boolean isBeingCleanedUp(RecordedMigration attempt, MigratedResource subject) {
-        if (!hasLeft(attempt)) return false;
+        if (!isSuccessfulDeparture(attempt)) return false;
         String source = attempt.source();
         String target = attempt.target();
         boolean isStopping =
@@ -222,6 +224,12 @@ public final class UncertainMigrations {
         return new MigrationConclusion(places);
     }
 
+    /// Whether probes must show where the resource runs. Unless later operations have settled the attempt, that is so if:
+    ///
+    /// - the migration has failed;
+    /// - `migrate_to` is pending on a source that is lost;
+    /// - `migrate_to` has succeeded, `migrate_from` has no result, and one end is gone, the target has no history, or the
+    ///   source has reported the resource absent.
     private boolean isUncertain(RecordedMigration attempt, MigratedResource subject) {
         HistoryEntry last = attempt.entry();
         if (isUntraceable(attempt) || isSettled(attempt, subject)) return false;
@@ -279,6 +287,8 @@ public final class UncertainMigrations {
         return inventoryBuilder.node(name).map(reachability).orElse(NodeReachability.DOWN);
     }
 
+    /// Returns the node's answer, given its reachability. Nothing runs on a node that is down. On a lost node the resource
+    /// may run, unless the node has reported it absent.
     private ProbeAnswer answer(RecordedMigration attempt, String host, MigratedResource subject) {
         NodeReachability there = reachabilityOf(host);
         if (there == NodeReachability.DOWN) return ProbeAnswer.ABSENT;
@@ -292,6 +302,7 @@ public final class UncertainMigrations {
                 : said;
     }
 
+    /// Concludes where the resource runs: by [EvidenceRules] if the answers mislead, otherwise by [LocationDecision].
     private Optional<MigrationConclusion> decide(
             RecordedMigration attempt, MigratedResource subject, Primitive resource) {
         var rules = evidenceRules(attempt, subject, resource);
@@ -365,6 +376,7 @@ public final class UncertainMigrations {
                                         .toList()));
     }
 
+    /// Returns the target if the resource counts as running there although no arrival was recorded.
     private Optional<Node> unconfirmed(
             RecordedMigration attempt, Map<Node, Place> places, MigratedResource subject) {
         if (!subject.isSingle() || !attempt.namesBothNodes()) return Optional.empty();

@@ -25,6 +25,7 @@ public record UncertainVm(
         boolean endsByItself) {
 
     public enum CleanUp {
+        /// The histories are the only sign that the VM may run, so it could be started a second time.
         ERASES_EVIDENCE,
         /// Only the report of `systoled` would remain.
         LEAVES_REPORT,
