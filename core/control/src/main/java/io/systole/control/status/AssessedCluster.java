@@ -50,7 +50,8 @@ record AssessedCluster(
         return resources.stream().filter(which).map(PlacedResource::id).toList();
     }
 
-    static String subject(List<?> things, String ofOne, String ofMany) {
-        return NameList.and(things) + " " + (things.size() == 1 ? ofOne : ofMany);
+    /// Returns the names followed by the verb that agrees with them: `web is`, or `web and db are`.
+    static String subject(List<?> names, String singular, String plural) {
+        return NameList.and(names) + " " + (names.size() == 1 ? singular : plural);
     }
 }

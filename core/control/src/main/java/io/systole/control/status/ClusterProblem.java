@@ -30,7 +30,7 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
         var problems = new LinkedHashMap<String, ClusterProblem>();
         Stream.of(
                         lostHosts(view),
-                        doubts(view),
+                        resourcesInDoubt(view),
                         notRunning(status),
                         failedInstances(view, status),
                         held(view))
@@ -47,7 +47,7 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
                                 Kind.IN_DOUBT, host.value(), HostStateText.why(view, host)));
     }
 
-    private static Stream<ClusterProblem> doubts(ClusterView view) {
+    private static Stream<ClusterProblem> resourcesInDoubt(ClusterView view) {
         return view.snapshot().observe().primitives().stream()
                 .flatMap(state ->
                         state
@@ -78,6 +78,7 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
                                                 "%s is unhealthy%s.".formatted(it.id(), note)));
                         case DOWN -> Stream.of(down(it.id(), "is down" + note));
                         case FAILED -> Stream.of(down(it.id(), "has failed" + note));
+                        // In an idle cluster, no operation is left that would end these states.
                         case UNKNOWN, MIGRATING, STARTING, STOPPING ->
                                 Stream.of(inDoubt(it.id(), note));
                     };
@@ -106,6 +107,7 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
         return view.host(host) instanceof HostState.Active;
     }
 
+    /// Finds the resources that keep a drained host from being empty, and all others that the scheduler holds on a host.
     private static Stream<ClusterProblem> held(ClusterView view) {
         return Stream.concat(
                 view.snapshot().hosts().stream()

@@ -80,6 +80,8 @@ public record ClusterStatus(
                 new PlacedResources(view, observed, lost, migrations).all();
         List<VmFinding> findings =
                 VmFindings.of(snapshot).stream().filter(it -> it.kind().isInStatus()).toList();
+        // The protection of a status with leftover domains was lowered for them, so it is not
+        // reused.
         Protection protection =
                 earlier.filter(it ->
                                 view.isSettled()
@@ -115,7 +117,8 @@ public record ClusterStatus(
         return with(name, protection, troubles, failures);
     }
 
-    /// Returns a copy with the leftover domains that the hosts report, and the protection adjusted for them.
+    /// Returns a copy with the leftover domains that the hosts report, and the protection lowered for them. If a VM runs
+    /// twice, the protection keeps reporting only that emergency.
     public ClusterStatus with(List<LeftoverDomain> reported) {
         boolean runsTwice = strays.stream().anyMatch(StrayGuest::runsTwice);
         return with(
@@ -128,6 +131,7 @@ public record ClusterStatus(
     /// Returns a copy with the leftover domains, and with a failure if they or the progress of migrations are unknown.
     public ClusterStatus with(Reported<List<LeftoverDomain>> leftovers, Reported<?> progress) {
         ClusterStatus known = with(leftovers.orElse(List.of()));
+        // A failure without a host is a failed query. If one is shown already, no second is added.
         if (failures.stream().anyMatch(it -> it.host().isEmpty())) return known;
         return leftovers
                 .whyUnknown()

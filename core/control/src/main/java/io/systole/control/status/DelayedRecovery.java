@@ -22,6 +22,7 @@ final class DelayedRecovery {
                         .filter(it -> CibValues.isOnline(cluster.document(), it.source()))
                         .toList();
         if (running.isEmpty()) return Optional.empty();
+        // If several kinds of work are delayed, a fencing is reported first.
         return cluster.schedule().urgentWork().stream()
                 .map(Schedule.DueWork::work)
                 .filter(it -> isDelayed(it, cluster))
@@ -42,7 +43,7 @@ final class DelayedRecovery {
     private static boolean isDelayed(UrgentWork work, Snapshot cluster) {
         return switch (work) {
             case UrgentWork.Fencing(var host) -> cluster.fencing(new NodeName(host)).isEmpty();
-            // Nothing is known to be down.
+            // A delayed shutdown or probe is no risk, because nothing is known to be down.
             case UrgentWork.Shutdown _, UrgentWork.Probes _ -> false;
             case UrgentWork.Recovery(var resource) -> !isBusy(resource, cluster);
             case UrgentWork.RepeatedMonitor(var resource) -> !isBusy(resource, cluster);

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 public final class DomainRisk {
     private DomainRisk() {}
 
+    /// Returns the protection with the worst leftover domain as its first reason, and at best "at risk".
+    ///
     /// @param leftovers the worst first
     static Protection of(Protection fromCib, List<LeftoverDomain> leftovers) {
         if (leftovers.isEmpty()) return fromCib;
@@ -43,6 +45,8 @@ public final class DomainRisk {
                 fromCib.unknown());
     }
 
+    /// Returns "at risk" for the worst finding that is a danger, if there is one.
+    ///
     /// @param findings the worst first
     static Optional<Protection> of(List<VmFinding> findings) {
         return VmFinding.merged(findings).stream()
@@ -101,8 +105,8 @@ public final class DomainRisk {
                                 .formatted(NameList.and(vms)));
     }
 
-    /// Whether the only reason that the status's [Protection] gives is a leftover domain, a stray guest, a VM finding or a failed
-    /// check.
+    /// Whether the only reason that the status's [Protection] gives is a leftover domain, a stray guest, a VM finding or a
+    /// failed check. `doctor` then adds no finding about the protection as a whole.
     public static boolean isOnlyRisk(ClusterStatus status) {
         return Stream.of(
                         status.troubles().stream().map(DomainRisk::reason),

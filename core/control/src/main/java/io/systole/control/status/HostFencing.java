@@ -48,7 +48,8 @@ public record HostFencing(
     public static List<HostFencing> of(Fencer fencer, Snapshot snapshot) {
         Element document = snapshot.document();
         var bans = FenceDevices.bans(snapshot);
-        // A device that is banned from the querying host gives no answer there.
+        // A device that is banned from the querying host gives no answer there. Any host may
+        // be the querying one, so only devices without any ban are queried.
         List<String> queried =
                 FenceDevices.withoutHostList(document).stream()
                         .filter(device ->
@@ -60,16 +61,18 @@ public record HostFencing(
         var hosts = new ArrayList<HostFencing>();
         for (NodeName host : snapshot.hosts()) {
             var devices = new ArrayList<>(FenceDevices.reaching(document, host));
-            List<String> doubtful =
+            // These working devices count for the host only until the fencer says that they don't
+            // reach it.
+            List<String> unconfirmed =
                     devices.stream()
                             .filter(it ->
                                     queried.contains(it) && failure(snapshot, it, states).isEmpty())
                             .toList();
             Optional<String> unknown = Optional.empty();
-            if (!doubtful.isEmpty())
+            if (!unconfirmed.isEmpty())
                 switch (fencer.fenceDevices(host, document)) {
                     case Reported.Known(var reaching) ->
-                            devices.removeIf(it -> doubtful.contains(it) && !reaching.contains(it));
+                            devices.removeIf(it -> unconfirmed.contains(it) && !reaching.contains(it));
                     case Reported.Unknown(var cause) ->
                             unknown =
                                     Optional.of(
@@ -108,7 +111,7 @@ public record HostFencing(
             Reported<List<PastFencing>> past,
             BiPredicate<String, NodeName> bans,
             Optional<String> unknownDevices) {
-        var its =
+        var attempts =
                 past.orElse(List.of()).stream()
                         .filter(fencing -> fencing.host().isSame(host.value()))
                         .toList();
@@ -118,10 +121,10 @@ public record HostFencing(
         return new HostFencing(
                 host,
                 List.copyOf(devices),
-                its.stream().findFirst(),
-                its.stream().filter(PastFencing::isProof).findFirst(),
+                attempts.stream().findFirst(),
+                attempts.stream().filter(PastFencing::isProof).findFirst(),
                 deviceProblem(snapshot, host, devices, states, bans)
-                        .or(() -> attemptProblem(host, devices, its)),
+                        .or(() -> attemptProblem(host, devices, attempts)),
                 past.whyUnknown()
                         .map("The fencing history can't be read (%s)."::formatted)
                         .or(() -> unknownDevices));
@@ -171,6 +174,7 @@ public record HostFencing(
                         NextStep.checked(() ->
                                 Advisor.of(snapshot.schedule())
                                         .confirm(it -> it.meta(device, "target-role", "Started"))));
+        // A device may be configured for the host, but under its name without the domain.
         var shortName = new NodeName(host.value().replaceFirst("\\..*", ""));
         String remedy =
                 FenceDevices.reaching(document, shortName).isEmpty()
@@ -200,6 +204,7 @@ public record HostFencing(
                                                 .confirm(all -> all.cleanUp(device)))));
     }
 
+    /// Returns the problem if no other host that is online may use the device to fence this host.
     private static Optional<FencingTrouble> ban(
             Snapshot snapshot, NodeName host, String device, BiPredicate<String, NodeName> bans) {
         List<NodeName> others =
@@ -219,8 +224,8 @@ public record HostFencing(
 
     /// Returns the problem if the last attempt has failed. An operator's confirmation says nothing about the devices.
     private static Optional<FencingTrouble> attemptProblem(
-            NodeName host, List<String> devices, List<PastFencing> its) {
-        return its.stream()
+            NodeName host, List<String> devices, List<PastFencing> attempts) {
+        return attempts.stream()
                 .filter(it -> it.isProof() || !it.worked())
                 .findFirst()
                 .filter(it -> !it.worked())

@@ -21,7 +21,7 @@ final class HostLosses {
     /// The budget for simulations, as hosts times resources. In a larger cluster, only the fullest hosts' losses are simulated.
     private static final int MAX_SIMULATED = 2000;
 
-    /// The same limit for an unsettled cluster, whose state changes all the time.
+    /// The budget while the cluster has work under way. It is lower, because the state then changes all the time.
     private static final int MAX_SIMULATED_WHILE_BUSY = 500;
 
     private final Snapshot snapshot;
@@ -66,13 +66,13 @@ final class HostLosses {
 
     /// Returns the outcomes in the order of the hosts.
     List<HostLoss> all() {
-        int most =
+        int maxHosts =
                 (isSettled ? MAX_SIMULATED : MAX_SIMULATED_WHILE_BUSY)
                         / Math.max(1, running.size());
         List<NodeName> simulated =
                 online.stream()
-                        .sorted(Comparator.comparingInt(host -> -on(host).size()))
-                        .limit(Math.max(1, most))
+                        .sorted(Comparator.comparingInt(host -> -resourcesOn(host).size()))
+                        .limit(Math.max(1, maxHosts))
                         .toList();
         return online.stream()
                 .map(host ->
@@ -104,7 +104,7 @@ final class HostLosses {
         return unknown;
     }
 
-    private List<String> on(NodeName host) {
+    private List<String> resourcesOn(NodeName host) {
         return running.stream()
                 .filter(it -> it.hosts().contains(host))
                 .map(PlacedResource::id)
@@ -113,13 +113,15 @@ final class HostLosses {
 
     /// Returns the outcome if it is known without a simulation: no other host, no quorum, no fencing or too little memory.
     private Optional<HostLoss> withoutSimulation(NodeName host) {
-        if (online.size() == 1 && !on(host).isEmpty())
-            return Optional.of(new HostLoss.StayDown(host, on(host)));
-        Votes left = votes.without(List.of(host));
-        QuorumLoss then = snapshot.quorumLoss();
-        // Without Corosync's figures two_node is a guess: two hosts may have a quorum device.
-        if ((!left.isQuorum() && !left.isTie() && then != QuorumLoss.IGNORE)
-                || (snapshot.votes().isPresent() && then.resetsDespiteQuorum(left)))
+        if (online.size() == 1 && !resourcesOn(host).isEmpty())
+            return Optional.of(new HostLoss.StayDown(host, resourcesOn(host)));
+        Votes remainingVotes = votes.without(List.of(host));
+        QuorumLoss onQuorumLoss = snapshot.quorumLoss();
+        // A tie is not counted as a loss of the quorum; `unknown()` reports it. The reset by SBD
+        // depends on Corosync's two_node, so it is predicted only if Corosync has reported its
+        // votes: two hosts may have a quorum device instead.
+        if ((!remainingVotes.isQuorum() && !remainingVotes.isTie() && onQuorumLoss != QuorumLoss.IGNORE)
+                || (snapshot.votes().isPresent() && onQuorumLoss.resetsDespiteQuorum(remainingVotes)))
             return Optional.of(new HostLoss.NoQuorum(host));
         return fencing.stream()
                 .filter(it -> it.host().equals(host))
@@ -134,6 +136,8 @@ final class HostLosses {
     }
 
     private HostLoss simulate(NodeName host) {
+        // Each further transition costs another plan, so only a small, idle cluster is simulated
+        // until it is at rest.
         Reach reach =
                 isSettled && running.size() * online.size() <= MAX_SIMULATED
                         ? Reach.UNTIL_AT_REST
@@ -151,8 +155,8 @@ final class HostLosses {
         lost.remove(host.value()); // The connection to a remote node.
         List<String> down =
                 running.stream().map(PlacedResource::id).filter(lost::contains).toList();
-        // After an interrupted migration the hosts are probed first, and no plan shows what
-        // follows.
+        // The loss might interrupt a migration. The scheduler then only probes the hosts, and no
+        // plan shows whether the VMs would run afterwards.
         if (!down.isEmpty() && !isSettled && isAnyMigrating()) return new HostLoss.Untried(host);
         if (!down.isEmpty())
             return simulation.displaced().containsAll(down)
@@ -164,7 +168,8 @@ final class HostLosses {
                         host, simulation.unpromoted().stream().map(Unpromoted::resource).toList());
     }
 
-    /// Between two steps of its migration a VM is shown as running, but still has a route.
+    /// Whether any VM is migrating. Between two steps of its migration a VM is shown as running, but its migration state
+    /// still has a source and a target.
     private boolean isAnyMigrating() {
         return running.stream().anyMatch(it -> it.state() == PlacedResource.State.MIGRATING)
                 || snapshot.observe().primitives().stream()

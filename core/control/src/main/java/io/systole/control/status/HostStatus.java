@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 
 /// The state of a host, as `systole status` and the API report it.
 ///
+/// @param safeToPowerOff the host has left the cluster, and `mayShutDown` holds
 /// @param mayShutDown nothing runs on the host, and the quorum is known to hold without the host
 /// @param quorumNote  why an empty host must stay on, or a warning for the time that it is off
 /// @param memory for resources, in MB, if the configuration shows it
@@ -86,7 +87,7 @@ public record HostStatus(
         boolean mayShutDown = shutdown.filter(ShutdownSafety::isHarmless).isPresent();
         return new HostStatus(
                 host,
-                word(state),
+                toState(state),
                 state instanceof HostState.Off && mayShutDown,
                 mayShutDown,
                 shutdown.flatMap(it -> ShutdownText.note(host, it)),
@@ -94,7 +95,7 @@ public record HostStatus(
                 isDrained ? Optional.of(drain(document, host, state)) : Optional.empty());
     }
 
-    private static State word(HostState state) {
+    private static State toState(HostState state) {
         return switch (state) {
             case HostState.Active() -> State.ACTIVE;
             case HostState.Refilling _ -> State.REFILLING;

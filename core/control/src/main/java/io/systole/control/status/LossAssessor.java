@@ -48,6 +48,7 @@ final class LossAssessor {
                         .filter(HostLoss.Untried.class::isInstance)
                         .map(HostLoss::host)
                         .toList();
+        // Hosts that are off unexpectedly: without a drain, or after a fencing.
         List<NodeName> missing =
                 cluster.hosts(host ->
                         host.state() == HostStatus.State.OFF
@@ -55,18 +56,18 @@ final class LossAssessor {
                                         || snapshot.fencing(host.name()).isPresent()));
         // During a drain the cluster is expected to lack reserves, so of the predicted losses only
         // a host that can't be fenced is reported.
-        boolean isMaintained = missing.isEmpty() && !drained.isEmpty();
+        boolean isOnlyDrained = missing.isEmpty() && !drained.isEmpty();
         Optional<Protection> risk =
                 losses.stream()
-                        .filter(loss -> !isMaintained || loss instanceof HostLoss.NotFenced)
+                        .filter(loss -> !isOnlyDrained || loss instanceof HostLoss.NotFenced)
                         .flatMap(loss -> risk(loss, missing).stream())
                         .findFirst();
         if (risk.isPresent()) return risk.get().withMayLose(mayLose);
         if (!missing.isEmpty())
             return atRisk(absence(missing), switchOn(missing)).withMayLose(mayLose);
         Optional<Protection> mixed = MixedSchedulers.of(snapshot);
-        if (mixed.isPresent() && !isMaintained) return mixed.get().withMayLose(mayLose);
-        if (isMaintained)
+        if (mixed.isPresent() && !isOnlyDrained) return mixed.get().withMayLose(mayLose);
+        if (isOnlyDrained)
             return inMaintenance(drained, mayLose.isEmpty() && drained.containsAll(untried))
                     .withMayLose(mayLose);
         var unknown = new ArrayList<>(hostLosses.unknown());
@@ -99,6 +100,8 @@ final class LossAssessor {
                 List.copyOf(unknown));
     }
 
+    /// Returns the verdict for a loss that the cluster would not survive, and empty for any other.
+    ///
     /// @param missing hosts that are out of the cluster
     private Optional<Protection> risk(HostLoss loss, List<NodeName> missing) {
         return switch (loss) {
@@ -149,6 +152,7 @@ final class LossAssessor {
         };
     }
 
+    /// Describes the harm of a loss. If hosts are missing already, the remedy is to bring these back.
     private Optional<Protection> ifLost(
             NodeName host, List<NodeName> missing, String harm, String remedy) {
         return Optional.of(
@@ -169,7 +173,10 @@ final class LossAssessor {
         return "Switch %s on, and start Pacemaker there.".formatted(NameList.and(missing));
     }
 
-    private Protection inMaintenance(List<NodeName> drained, boolean isLast) {
+    /// Returns the verdict while hosts are drained.
+    ///
+    /// @param canLoseNoOther whether the cluster would survive the loss of no host that is still in service
+    private Protection inMaintenance(List<NodeName> drained, boolean canLoseNoOther) {
         List<NodeName> occupied =
                 cluster.hosts(host ->
                         drained.contains(host.name())
@@ -184,7 +191,7 @@ final class LossAssessor {
                     && it.nextTry().isEmpty()
                     && !it.awaitsJob()) parts.add("%s can't leave %s".formatted(it.names(), host));
         if (!empty.isEmpty()) parts.add(subject(empty, "is", "are") + " drained");
-        if (isLast)
+        if (canLoseNoOther)
             parts.add(
                     "until %s back, the cluster can lose no other host"
                             .formatted(drained.size() == 1 ? "it is" : "they are"));

@@ -46,12 +46,14 @@ public final class NextStep {
             this.template = template;
         }
 
+        /// Returns the command with these names in place of `{0}` and `{1}`.
         public NextStep with(Object... names) {
             return line(
                     names.length == 0 ? template : Commands.of(template).with(names).pacemaker());
         }
     }
 
+    /// The commands of a step, with the clauses for [#caution] and [#untried].
     private record Content(
             List<Commands> steps, Optional<String> caution, Optional<String> untried) {
         Content(List<Commands> steps) {
@@ -63,6 +65,7 @@ public final class NextStep {
         }
     }
 
+    /// Computes the content on first use, because checking a fix needs a simulation.
     private final Supplier<Content> source;
     private @Nullable Content content;
 
@@ -74,6 +77,8 @@ public final class NextStep {
         return new NextStep(() -> new Content(List.of(Commands.of(line))));
     }
 
+    /// Returns the step for a fix that is checked by a simulation. A rejected fix gives a step without a command.
+    ///
     /// @param fix called on first use; gives empty if `RemedyFilter` has rejected the fix
     public static NextStep checked(Supplier<Optional<Fix>> fix) {
         return new NextStep(() ->

@@ -56,6 +56,7 @@ final class PlacedResources {
     private final Map<String, FailedCheck> failedChecks = new HashMap<>();
     private final Map<String, ServiceWait> serviceWaits;
     private final ClusterView view;
+    /// The host that each resource has left for a drain.
     private final Map<String, NodeName> homes = new HashMap<>();
     private final PastOperations past;
     private final RequestedStops stops;
@@ -95,6 +96,7 @@ final class PlacedResources {
             Drain.ran(document, host).forEach(resource -> homes.put(resource, host));
     }
 
+    /// Builds the resources in the order of the configuration. Call it only once for each instance.
     List<PlacedResource> all() {
         ResourceTree tree = view.snapshot().cib().resources();
         for (ResourceDefinition top : configuration.resources())
@@ -116,7 +118,9 @@ final class PlacedResources {
                 primitive.agent().isFenceDevice()
                         ? Kind.FENCE_DEVICE
                         : vms.contains(id) ? Kind.VM : Kind.SERVICE;
-        // After a live migration a stop cleans up on the source host.
+        // A resource that is not active yet is shown on the host of its pending operation, unless
+        // that is a monitor. A host on which it is being stopped is left out if there is another:
+        // after a live migration, a stop only cleans up on the source.
         List<NodeName> hosts =
                 past.withoutStopping(
                         id,
@@ -132,16 +136,17 @@ final class PlacedResources {
                 status.blockedMigration()
                         .map(BlockedMigration::likely)
                         .or(() -> hosts.stream().findFirst());
-        State plain = state(status, hosts);
+        State stateWithoutCheck = state(status, hosts);
         var failedCheck =
                 Optional.ofNullable(failedChecks.get(id))
-                        .filter(_ -> plain == State.RUNNING || plain == State.FAILED);
-        State state = plain == State.RUNNING && failedCheck.isPresent() ? State.UNHEALTHY : plain;
+                        .filter(_ -> stateWithoutCheck == State.RUNNING || stateWithoutCheck == State.FAILED);
+        State state = stateWithoutCheck == State.RUNNING && failedCheck.isPresent() ? State.UNHEALTHY : stateWithoutCheck;
         Optional<Migration> migration =
                 state == State.MIGRATING ? migration(status) : Optional.empty();
         Optional<NodeName> home =
                 Optional.ofNullable(homes.get(group.orElse(id))).filter(it -> !hosts.contains(it));
         Optional<String> awaited = state == State.DOWN ? stops.awaitedBy(id) : Optional.empty();
+        // Adding a service check changes a parameter, too, but needs no restart.
         boolean isChanged =
                 status.keptAfterChange()
                         && host.filter(it -> ServiceCheck.isOnlyChange(view.snapshot(), id, it))
@@ -166,7 +171,7 @@ final class PlacedResources {
                                         awaited.map(
                                                 "waits for %s, which is stopped on request"
                                                         ::formatted))
-                                .or(() -> preference(id).filter(_ -> state == State.RUNNING))
+                                .or(() -> skippedMoveNote(id).filter(_ -> state == State.RUNNING))
                                 .or(() -> changeNote(states).filter(_ -> isChanged)),
                         isChanged,
                         twiceOn(id),
@@ -197,7 +202,9 @@ final class PlacedResources {
                 .map(it -> Optional.ofNullable(progress.get(status.id())).map(it::with).orElse(it));
     }
 
-    private Optional<String> preference(String id) {
+    /// Returns a note if the scheduler skips a move of the resource, because it would interrupt a service for a mere
+    /// preference.
+    private Optional<String> skippedMoveNote(String id) {
         return view.skippedMoves().stream()
                 .filter(it -> it.resource().equals(id))
                 .findFirst()
@@ -212,7 +219,9 @@ final class PlacedResources {
 
     private State state(PrimitiveState status, List<NodeName> hosts) {
         if (!hosts.isEmpty() && lost.containsAll(hosts)) return State.UNKNOWN;
+        // The resource has migrated, but the agent on the target can't look for it.
         if (status.migration() instanceof MigrationState.Unseen) return State.UNKNOWN;
+        // A hypervisor reports the guest as running, whatever the histories say.
         if (status.migration() instanceof MigrationState.Stray) return State.RUNNING;
         if (status.failed()) return State.FAILED;
         return switch (status.pending().map(PrimitiveState.Pending::task).orElse(Task.MONITOR)) {
@@ -230,6 +239,7 @@ final class PlacedResources {
         };
     }
 
+    /// Returns the most important detail of the resource's state, if there is any.
     private Optional<String> note(PrimitiveState status, State state) {
         if (status.migration() instanceof MigrationState.Stray it) return Optional.of(it.brief());
         if (status.blockedMigration().isPresent())
@@ -254,15 +264,17 @@ final class PlacedResources {
         if (state == State.DOWN && serviceWaits.containsKey(status.id()))
             return Optional.of("waits for " + serviceWaits.get(status.id()).describe());
         if (!status.managed()) return Optional.of("unmanaged: the cluster may not act on it");
-        boolean shallLeave = status.nodes().stream().anyMatch(host -> Drain.isOn(document, host));
+        // Failed migrations are mentioned only while they matter: the resource has to leave its
+        // host, or a backoff has not ended.
+        boolean isOnDrainedHost = status.nodes().stream().anyMatch(host -> Drain.isOn(document, host));
         var failures = status.failedMigrations();
         if (state != State.RUNNING
-                || failures.stream().noneMatch(it -> shallLeave || it.nextTry().isAfter(now)))
+                || failures.stream().noneMatch(it -> isOnDrainedHost || it.nextTry().isAfter(now)))
             return Optional.empty();
         Optional<Instant> next =
                 failures.stream()
                         .map(PrimitiveState.FailedMigration::nextTry)
-                        .filter(it -> shallLeave && view.isSettled() && it.isAfter(now))
+                        .filter(it -> isOnDrainedHost && view.isSettled() && it.isAfter(now))
                         .min(Comparator.naturalOrder());
         return Optional.of(
                 HostStateText.failed(failures)
@@ -275,6 +287,7 @@ final class PlacedResources {
                 : Optional.empty();
     }
 
+    /// Adds one entry for all instances of a cloned primitive.
     private void addInstances(PrimitiveDefinition primitive, String clone) {
         List<PrimitiveState> copies = observed.getOrDefault(primitive.id(), List.of());
         List<NodeName> hosts =
@@ -285,7 +298,7 @@ final class PlacedResources {
                         .distinct()
                         .sorted(Comparator.comparing(NodeName::value, NaturalOrder.INSTANCE))
                         .toList();
-        // The best state of any instance.
+        // The clone has the best state of any instance. `State` lists the best first.
         State state =
                 copies.stream()
                         .map(copy -> state(copy, copy.nodes()))

@@ -22,6 +22,7 @@ public record Protection(
         List<NodeName> mayLose,
         List<String> unknown) {
 
+    /// How soon an operator should act.
     public enum Urgency {
         /// Each resource that is down was stopped on request, or waits for one that was.
         REQUESTED,
@@ -30,6 +31,7 @@ public record Protection(
         EMERGENCY
     }
 
+    /// The levels, from the best to the worst.
     public enum Level {
         PROTECTED,
         IN_MAINTENANCE,
@@ -62,11 +64,14 @@ public record Protection(
         return of(Level.AT_RISK, reason, remedy);
     }
 
+    /// Returns a verdict whose remedy ends with the step's command.
+    ///
     /// @param lead the words before the command
     static Protection of(Level level, String reason, String lead, NextStep next) {
         return of(level, reason, next.after(lead)).by(next);
     }
 
+    /// Returns a copy with this step's command.
     Protection by(NextStep next) {
         return new Protection(level, urgency, reason, remedy, next.command(), mayLose, unknown);
     }

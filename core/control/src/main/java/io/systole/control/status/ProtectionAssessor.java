@@ -43,6 +43,7 @@ final class ProtectionAssessor {
         this.observed = cluster.observed();
     }
 
+    /// Returns the verdict for the first problem that is found. The problems are tested from the most serious to the least.
     Protection verdict(List<VmFinding> findings) {
         if (!CibValues.isAnyHostOnline(snapshot.document()))
             return atRisk(HostStateText.NOT_JOINED, "Check again in a minute, or on another host.");
@@ -84,6 +85,7 @@ final class ProtectionAssessor {
                                 it.advice()));
     }
 
+    /// Returns further advice for a cluster of two hosts of which one is down, and otherwise an empty string.
     private String ifHostStaysOff() {
         List<NodeName> hosts = snapshot.clusterNodes();
         var missing =
@@ -113,6 +115,8 @@ final class ProtectionAssessor {
                 : Optional.empty();
     }
 
+    /// Reports a lost host. It is an emergency if the host can't be fenced, because its resources then stay down until an
+    /// operator acts.
     private Optional<Protection> lostHost() {
         List<NodeName> lost = cluster.hosts(host -> host.state() == HostStatus.State.LOST);
         for (NodeName host : lost) {
@@ -145,6 +149,7 @@ final class ProtectionAssessor {
                                 HostStateText.afterLoss(snapshot, lost.getFirst())));
     }
 
+    /// Reports a problem that the scheduler daemon has published about itself.
     private Optional<Protection> schedulerNotice() {
         return SchedulerNotice.in(snapshot.document()).stream()
                 .findFirst()
@@ -183,7 +188,8 @@ final class ProtectionAssessor {
             if (failure instanceof UnconfirmedFailureState.Open open)
                 return Optional.of(
                         atRisk(open.describe(), "`systole status --watch` shows the answer."));
-        // A drain stops the resources that can't migrate, and starts them elsewhere.
+        // A drain stops the resources that can't migrate, and starts them elsewhere. So during a
+        // drain, a resource that does not run is no risk.
         if (!view.isSettled() && !cluster.drained().isEmpty()) return Optional.empty();
         List<String> down =
                 cluster.resources(it ->

@@ -16,6 +16,7 @@ import java.util.Optional;
 /// @param whyNots answers to "why not there?"
 /// @param choices how nodes were chosen, for the resources asked about or for all
 /// @param impact  what the plan means for everything that runs
+/// @param words   turns the scheduler's reasons into sentences
 public record Answers(
         List<AdvisedAnswer<Why>> whys,
         List<AdvisedAnswer<WhyNot>> whyNots,

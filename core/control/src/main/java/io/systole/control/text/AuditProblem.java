@@ -20,23 +20,24 @@ import java.util.Optional;
 public record AuditProblem(List<AuditFinding> findings) {
     /// Groups the findings, the worst first.
     public static List<AuditProblem> of(List<AuditFinding> findings) {
-        var alike = new LinkedHashMap<Object, List<AuditFinding>>();
+        var groups = new LinkedHashMap<Object, List<AuditFinding>>();
         for (AuditFinding it : findings) {
             Optional<Fix> fix = it.remedy().map(AuditFinding.Tried::fix);
             Object cause = fix.<Object>map(Fix::action).orElse(List.of(it.root(), it.resources()));
             // Findings with the same fix are grouped. But a switch to continuity fixes many
-            // unrelated causes, so those findings are also split by their root.
-            boolean isOwn =
+            // unrelated causes, so those findings are also split by their root: the resource
+            // from which the interruptions spread.
+            boolean isSplitByRoot =
                     fix.filter(known ->
                                     known.remedies().getFirst().change()
                                             instanceof Change.Continuity)
                             .isPresent();
-            alike.computeIfAbsent(
-                            List.of(it.effect(), cause, isOwn ? it.root() : ""),
+            groups.computeIfAbsent(
+                            List.of(it.effect(), cause, isSplitByRoot ? it.root() : ""),
                             _ -> new ArrayList<>())
                     .add(it);
         }
-        return alike.values().stream().map(AuditProblem::new).toList();
+        return groups.values().stream().map(AuditProblem::new).toList();
     }
 
     /// Returns a sentence such as `If xen1 is drained or fails, web restarts.`

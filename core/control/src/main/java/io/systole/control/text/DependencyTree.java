@@ -48,15 +48,16 @@ public final class DependencyTree {
                 orderings.isEmpty()
                         ? "There are no dependencies. To add one: systole depend VM --on OTHER"
                         : "Each resource depends on the one above it that is less indented:");
-        var below = new HashSet<String>();
+        var nonRoots = new HashSet<String>();
         for (Ordering it : orderings) {
             dependants.computeIfAbsent(it.first(), _ -> new ArrayList<>()).add(it);
-            if (!graph.isCloned(it.first())) below.add(it.then());
+            if (!graph.isCloned(it.first())) nonRoots.add(it.then());
         }
-        // A cycle that another tool has written has no root.
+        // The real roots come first, then all other resources that have not been shown: a cycle,
+        // which another tool may have written, has no root.
         for (String root :
                 Stream.concat(
-                                dependants.keySet().stream().filter(it -> !below.contains(it)),
+                                dependants.keySet().stream().filter(it -> !nonRoots.contains(it)),
                                 dependants.keySet().stream())
                         .toList())
             for (roots.add(root); !roots.isEmpty(); ) {

@@ -27,16 +27,18 @@ public final class HostStateText {
 
     /// Describes the state of a host and its reason.
     public static String why(ClusterView view, NodeName host) {
-        Optional<String> run =
+        Optional<String> runAdvice =
                 MaintenanceRun.current(view.document())
                         .filter(host::equals)
                         .flatMap(_ -> MaintenanceText.next(view.snapshot()));
+        // A host that is off for the reboot of a maintenance run is not described as safe to power
+        // off.
         boolean isRebooting =
                 MaintenanceRun.formerBoot(view.document(), host).isPresent()
                         && view.host(host) instanceof HostState.Off
                         && view.snapshot().fencing(host).isEmpty();
         return (isRebooting ? host + " is in a maintenance run." : state(view, host))
-                + run.map(it -> " " + it).orElse("");
+                + runAdvice.map(it -> " " + it).orElse("");
     }
 
     private static String state(ClusterView view, NodeName host) {

@@ -36,7 +36,7 @@ public final class ImpactText {
 
     private static String withOutagesAndHolds(WrappedText text, AdvisedImpact advised) {
         ImpactReport impact = advised.report();
-        // Resources with one cause have the same fix.
+        // Resources with one cause have the same fix, which is shown only once.
         var shown = new HashSet<String>();
         BiConsumer<String, String> advise =
                 (purpose, resource) ->
@@ -83,7 +83,8 @@ public final class ImpactText {
         return count(impact.live().size(), impact.outages().size(), impact.doubts().size());
     }
 
-    /// While a resource is in doubt, "0 outages" would promise too much.
+    /// Returns the summary for these numbers. It leaves out "0 outages" while a resource is in doubt, because that would
+    /// promise too much.
     public static String count(long live, long outages, long doubts) {
         String text = "%d %s live".formatted(live, live == 1 ? "resource moves" : "resources move");
         if (outages > 0 || doubts == 0)

@@ -21,7 +21,7 @@ public final class MaintenanceText {
     /// Returns a line such as `xen2: failed`.
     public static String host(Snapshot cluster, NodeName host, State state) {
         List<Remark> remarks = MaintenanceRun.remarks(cluster, host);
-        String word =
+        String label =
                 remarks.stream()
                         .filter(it -> it != Remark.ABORTED)
                         .findFirst()
@@ -29,7 +29,7 @@ public final class MaintenanceText {
                         .orElse(state.toString());
         return host
                 + ": "
-                + reboot(cluster, host).orElse(word)
+                + reboot(cluster, host).orElse(label)
                 + (remarks.contains(Remark.ABORTED) ? ", the run was aborted" : "");
     }
 
@@ -67,10 +67,10 @@ public final class MaintenanceText {
         if (unhealthy(document).isPresent()) return unhealthy(document);
         RunOptions options = RunOptions.of(document);
         Optional<NodeName> current = MaintenanceRun.current(document);
-        Optional<String> away =
+        Optional<String> rebootAdvice =
                 current.filter(host -> MaintenanceRun.formerBoot(document, host).isPresent())
                         .map(host -> notBack(document, host, waited(cluster, host)));
-        String skip =
+        String skipAdvice =
                 current.filter(host -> MaintenanceRun.of(document).get(host) == State.WORKING)
                         .map(
                                 ". To put %s back in service as it is: systole maintenance skip"
@@ -78,20 +78,25 @@ public final class MaintenanceText {
                         .orElse("");
         if (MaintenanceRun.isInterrupted(cluster)) {
             String interrupted = "The run is interrupted: " + options.resumeCommand();
-            return Optional.of(away.map(it -> interrupted + ". " + it).orElse(interrupted + skip));
+            return Optional.of(rebootAdvice.map(it -> interrupted + ". " + it).orElse(interrupted + skipAdvice));
         }
-        if (away.isPresent()) return away;
-        if (skip.isEmpty()) return unaccepted(document);
-        boolean isWaiting =
+        if (rebootAdvice.isPresent()) return rebootAdvice;
+        // Without advice to skip, no host is ready for its work.
+        if (skipAdvice.isEmpty()) return unaccepted(document);
+        // The host is ready for its work. An operator must resume the run if that work has failed
+        // or was interrupted. If no command drives the run, the same holds when a reboot is
+        // required or the run was aborted.
+        boolean needsOperator =
                 (options.reboots() && !options.hasCommand())
                         || MaintenanceRun.remarks(cluster, current.orElseThrow()).stream()
                                 .anyMatch(it -> it != Remark.ABORTED || !options.hasCommand());
+        // The suggested command has at least one of --reboot and --work.
         var resumed =
                 new RunOptions(options.reboots(), options.hasWork() || !options.reboots(), false);
-        return current.filter(_ -> isWaiting)
+        return current.filter(_ -> needsOperator)
                 .map(host ->
                         "To do the work on %s: %s%s"
-                                .formatted(host, resumed.resumeCommand(), skip));
+                                .formatted(host, resumed.resumeCommand(), skipAdvice));
     }
 
     /// Returns the advice for a host that does not come back from its reboot.

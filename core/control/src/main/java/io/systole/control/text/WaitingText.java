@@ -19,6 +19,7 @@ public final class WaitingText {
 
     private WaitingText() {}
 
+    /// Returns one message about the most important thing that is awaited, or empty if there is nothing to report.
     public static Optional<String> of(ClusterView view) {
         if (view.isSettled())
             return view.nextTry()
@@ -74,7 +75,8 @@ public final class WaitingText {
                                 : ""));
     }
 
-    /// A healthy cluster records no operation between two steps, nor before a slow host has begun a probe.
+    /// Whether the cluster shows a problem that could explain the wait. The lack of a pending operation is none: a healthy
+    /// cluster also records no operation between two steps, or before a slow host has begun a probe.
     private static boolean isAnythingWrong(Snapshot cluster) {
         return !cluster.cib().hasQuorum()
                 || !SchedulerNotice.in(cluster.document()).isEmpty()

@@ -31,20 +31,20 @@ public final class WhyText {
         for (AdvisedAnswer<Why> advised : answers.whys()) {
             Why why = advised.answer();
             var text = new WrappedText(display).paragraph(words.what(why));
-            add(text, words.lines(why.causes()), display);
-            add(text, advised);
+            addCauses(text, words.lines(why.causes()), display);
+            addAdvice(text, advised);
             answers.choice(why.resource())
                     .filter(it ->
                             display.verbose() && it.place().isPresent() && isChosenByScores(why))
-                    .ifPresent(it -> add(text, it, words));
+                    .ifPresent(it -> addComparison(text, it, words));
             paragraphs.add(text.toString());
         }
         for (AdvisedAnswer<WhyNot> advised : answers.whyNots()) {
             WhyNot whyNot = advised.answer();
             var text = new WrappedText(display).paragraph(whyNot.describe());
             whyNot.what().ifPresent(it -> text.paragraph("  ", it));
-            add(text, words.lines(whyNot.obstacles()), display);
-            add(text, advised);
+            addCauses(text, words.lines(whyNot.obstacles()), display);
+            addAdvice(text, advised);
             paragraphs.add(text.toString());
         }
         return String.join("\n", paragraphs);
@@ -64,22 +64,22 @@ public final class WhyText {
                                         || it instanceof Reason.Unmanaged);
     }
 
-    private static void add(WrappedText text, List<Cause.Line> lines, Display display) {
-        int before = -1;
+    private static void addCauses(WrappedText text, List<Cause.Line> lines, Display display) {
+        int previousDepth = -1;
         var shown = display.verbose() ? lines : CauseOutline.ofEach(lines);
         for (Cause.Line line : shown) {
             text.labelled(
                     "  ".repeat(1 + Math.min(line.depth(), DEEPEST_INDENT))
-                            + (line.depth() > before ? "because " : "and "),
+                            + (line.depth() > previousDepth ? "because " : "and "),
                     line.sentence());
-            before = line.depth();
+            previousDepth = line.depth();
         }
         if (shown.size() < lines.size())
             text.paragraph(
                     "  ", "(--verbose shows %d more.)".formatted(lines.size() - shown.size()));
     }
 
-    private static void add(WrappedText text, AdvisedAnswer<?> advised) {
+    private static void addAdvice(WrappedText text, AdvisedAnswer<?> advised) {
         advised.fix()
                 .ifPresent(fix ->
                         text.paragraph("  ", fix.goal().purpose() + ": " + fix.summary())
@@ -87,7 +87,7 @@ public final class WhyText {
         advised.outlook().ifPresent(it -> text.paragraph("  ", it));
     }
 
-    private static void add(WrappedText text, NodeChoice choice, OperatorReasonText words) {
+    private static void addComparison(WrappedText text, NodeChoice choice, OperatorReasonText words) {
         if (choice.standings().isEmpty()) return;
         int width =
                 choice.standings().stream()
@@ -124,7 +124,7 @@ public final class WhyText {
                 + obstacles.stream().map(it -> brief(it, words)).distinct().collect(joining("; "));
     }
 
-    /// The table shows all scores, so a comparison need not repeat them.
+    /// Describes an obstacle for the comparison of nodes. It does not repeat the scores, which that table shows anyway.
     private static String brief(Cause obstacle, OperatorReasonText words) {
         return obstacle.reason() instanceof Reason.Outweighed it
                 ? it.otherNode() + " is preferred"

@@ -43,17 +43,17 @@ public final class WrappedText {
         return this;
     }
 
-    private WrappedText wrap(String first, String paragraph, String further) {
-        var line = new StringBuilder(first);
-        int empty = first.length();
+    private WrappedText wrap(String firstPrefix, String paragraph, String furtherPrefix) {
+        var line = new StringBuilder(firstPrefix);
+        int prefixLength = firstPrefix.length();
         for (Matcher word = WORD.matcher(display.localized(paragraph)); word.find(); ) {
-            if (line.length() > empty
+            if (line.length() > prefixLength
                     && line.length() + 1 + word.group().length() > display.width()) {
                 verbatim(line + "\n");
-                line = new StringBuilder(further);
-                empty = further.length();
+                line = new StringBuilder(furtherPrefix);
+                prefixLength = furtherPrefix.length();
             }
-            line.append(line.length() > empty ? " " : "").append(word.group());
+            line.append(line.length() > prefixLength ? " " : "").append(word.group());
         }
         return verbatim(line + "\n");
     }

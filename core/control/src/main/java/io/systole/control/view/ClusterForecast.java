@@ -9,15 +9,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Predicts the remaining work of an unsettled cluster and its outcome, for a [ClusterView]. The forecast is computed on first
+/// Predicts the remaining work of a busy cluster and its outcome, for a [ClusterView]. The forecast is computed on first
 /// use, because it needs several scheduler runs.
 public final class ClusterForecast {
 
-    /// A forecast in which nothing counts as settled.
+    /// A forecast that knows nothing, so that every resource and host counts as busy.
     static final ClusterForecast UNKNOWN =
             new ClusterForecast(null, ClusterView::staysWithoutAdvice);
 
+    /// Finds the held resources of a schedule, with or without their fixes.
     private final Function<Schedule, List<AdvisedAnswer<HeldResource>>> advice;
+    /// The snapshot from which `work` has yet to be computed; null afterwards.
     private @Nullable Snapshot pendingSnapshot;
     private Optional<RemainingWork> work = Optional.empty();
     private @Nullable List<AdvisedAnswer<HeldResource>> stays;
@@ -29,6 +31,7 @@ public final class ClusterForecast {
         this.advice = advice;
     }
 
+    /// Returns what the cluster is still busy with, or empty if everything counts as busy.
     synchronized Optional<RemainingWork> work() {
         if (pendingSnapshot != null) work = RemainingWork.of(pendingSnapshot);
         pendingSnapshot = null;

@@ -46,6 +46,7 @@ public record ClusterView(
         List<Schedule.Skipped> skippedMoves,
         ClusterForecast outlook) {
 
+    /// The feature set for the transition graph. The graph is only inspected here, and never sent to a controller.
     private static final String FEATURE_SET = "3.19.0";
 
     /// @param fallback the policy if the CIB names none
@@ -68,6 +69,9 @@ public record ClusterView(
                 .toList();
     }
 
+    /// Runs the scheduler, unless no host has joined yet or an operation is pending.
+    ///
+    /// @param stays finds the held resources of a cluster at rest
     private static ClusterView of(
             Snapshot snapshot, Function<Schedule, List<AdvisedAnswer<HeldResource>>> stays) {
         Element document = snapshot.document();
@@ -165,6 +169,8 @@ public record ClusterView(
         List<NodeName> hosts = snapshot.clusterNodes();
         boolean isAllStopped =
                 snapshot.hosts().stream().allMatch(it -> snapshot.active().on(it).isEmpty());
+        // The quorum does not matter if nothing runs. A remote node or a host that has left has no
+        // vote to lose.
         if (isAllStopped || !hosts.contains(host) || !CibValues.isMember(document, host))
             return new ShutdownSafety.Harmless(false);
         List<NodeName> others =
@@ -187,6 +193,7 @@ public record ClusterView(
         return Drain.isOn(document, other) && !isLater;
     }
 
+    /// Returns the host's state. A drained host counts as blocked or empty only when nothing is under way or due on it.
     public HostState host(NodeName host) {
         Element document = document();
         if (CibValues.hasLeft(document, host)) return new HostState.Off();
@@ -195,6 +202,7 @@ public record ClusterView(
         if (CibValues.isShuttingDown(document, host) && !Drain.isOn(document, host))
             return new HostState.ShuttingDown(Drain.movableOn(document, host));
         if (Drain.isReturning(document, host)) {
+            // A resource is on its way back for as long as a temporary rule moves it.
             var missing = new ArrayList<>(Drain.ran(document, host));
             missing.removeIf(resource -> TemporaryRule.target(document, resource).isEmpty());
             return missing.isEmpty() ? new HostState.Active() : new HostState.Refilling(missing);
@@ -269,8 +277,8 @@ public record ClusterView(
                 false);
     }
 
-    /// A failed, unmanaged resource counts as running until its host leaves the cluster. Only then would the resource's
-    /// dependants be stopped.
+    /// Describes a failed, unmanaged resource as remaining. It counts as running until its host leaves the cluster, and
+    /// only then would its dependants be stopped.
     private HostState.Remaining unrecovered(String resource) {
         String because = "it has failed there, and the cluster may not recover it";
         return new HostState.Remaining(
@@ -278,13 +286,15 @@ public record ClusterView(
     }
 
     /// Returns the advice to clean up the resource, or an empty string if that would do harm.
-    private String cleanUp(String first, String resource) {
+    private String cleanUp(String lead, String resource) {
         return Advisor.of(snapshot.schedule())
                 .confirm(it -> it.cleanUp(resource))
-                .map(it -> first + it.brief())
+                .map(it -> lead + it.brief())
                 .orElse("");
     }
 
+    /// Explains why an active resource does not leave a drained host: its migration was cancelled or is blocked, or the
+    /// scheduler holds it.
     private HostState.Remaining remaining(
             String resource, NodeName host, List<PrimitiveState> there) {
         String id = InstanceName.base(resource);

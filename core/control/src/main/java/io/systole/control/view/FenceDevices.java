@@ -89,7 +89,7 @@ public final class FenceDevices {
         }
     }
 
-    /// Whether a lost host resets itself, by SBD's watchdog.
+    /// Whether a lost host resets itself, by SBD's watchdog. That needs a watchdog timeout other than zero.
     public static boolean hasWatchdog(Element document) {
         return CibValues.option(document, "have-watchdog").filter(LenientParser::isTrue).isPresent()
                 && option(document, "fencing-watchdog-timeout", "stonith-watchdog-timeout")
@@ -165,10 +165,12 @@ public final class FenceDevices {
                 .flatMap(it -> it.children().stream());
     }
 
+    /// Whether the device's host list or host map names the host, or the device has neither.
     private static boolean isConfiguredFor(Element device, NodeName host) {
         Optional<String> list = parameter(device, "pcmk_host_list");
         Optional<String> map = parameter(device, "pcmk_host_map");
         if (list.isEmpty() && map.isEmpty()) return true;
+        // An entry of the map is HOST:PORT or HOST=PORT. Only the host is kept.
         String names = list.orElse("") + " " + map.orElse("").replaceAll("[:=][^;,\\s]*", " ");
         return Arrays.stream(names.split("[\\s,;]+")).anyMatch(host::isSame);
     }

@@ -17,6 +17,7 @@ public sealed interface HostState {
     /// Pacemaker is stopping on the host without a drain, for example for a reboot.
     record ShuttingDown(List<String> remaining) implements HostState {}
 
+    /// The host is being drained, and the cluster is still working on it.
     record Draining(List<String> remaining) implements HostState {}
 
     /// The host is being drained, but can't be emptied at present.
@@ -75,6 +76,10 @@ public sealed interface HostState {
     ///
     /// @param because why the resource does not leave, as a clause
     /// @param remedy  what would allow it to leave; may be empty
+    /// @param failures its failed migrations
+    /// @param kind an opaque key, which is equal for reasons of the same kind
+    /// @param doubt present if it is unknown where or whether the VM runs
+    /// @param awaitsJob whether it leaves by itself when its backup or block job has ended
     record Remaining(
             String resource,
             String because,

@@ -79,6 +79,7 @@ public record OperatorReasonText(Element document, List<PastFencing> fencings) {
         return reason.sentence();
     }
 
+    /// Whether the request is the move that brings a resource back after its host's drain.
     private boolean isReturn(String resource, RequestedLocation request) {
         return request.kind() == RequestedLocation.Kind.MOVE
                 && Drain.isReturning(document, request.node())

@@ -19,15 +19,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The resources and hosts that an unsettled cluster is still busy with. They are taken from the pending operations, and from the
-/// steps of all transitions until the cluster is at rest. These transitions are simulated, so a resource that only waits for
-/// another resource counts as busy, too.
+/// The resources and hosts that a cluster with work under way is still busy with. All others are *settled*: requests about
+/// them need not wait.
+///
+/// The busy ones are taken from the pending operations, and from the steps of all transitions until the cluster is at rest.
+/// These transitions are simulated, so a resource that only waits for another resource counts as busy, too.
 final class RemainingWork {
 
     private final OperationHistories histories;
     private final Set<String> resources = new HashSet<>();
     private final Set<String> hosts = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    /// The resources whose migration has already begun.
     private final Set<String> migrating = new HashSet<>();
+    /// Whether every resource and host counts as busy.
     private boolean concernsAll;
     private boolean hasQueuedMigration;
     private final Schedule last;
@@ -82,7 +86,8 @@ final class RemainingWork {
                         && !migrating.contains(InstanceName.base(resource));
     }
 
-    /// A start or promotion makes all hosts busy: it may fail, and then the resource's former host may be needed again.
+    /// Marks the resource and the host as busy. A start or promotion makes all hosts busy: it may fail, and then the
+    /// resource's former host may be needed again.
     private void add(String resource, TaskName task, String host) {
         resources.add(InstanceName.base(resource));
         hosts.add(host);

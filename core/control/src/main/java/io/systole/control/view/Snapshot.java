@@ -121,6 +121,8 @@ public final class Snapshot {
                 && CibValues.nodeState(document, host)
                         .flatMap(state -> state.child("lrm"))
                         .isPresent()) return Optional.empty();
+        // For a host that is down, this finds the latest fencing that has worked. For a lost host
+        // it finds the latest attempt, and only if that has failed.
         return reports.fencings().stream()
                 .filter(it -> it.host().equals(host) && it.action() != FenceAction.ON)
                 .filter(it -> it.worked() || !isDown)
@@ -133,24 +135,26 @@ public final class Snapshot {
         return at(new TransitionForecast(schedule()).last());
     }
 
-    /// Returns the state from which a plan starts: the running backups, block jobs and migrations have succeeded. The hosts'
-    /// reports still name them.
+    /// Returns the state in which the running backups, block jobs and migrations have succeeded. Requests are planned from
+    /// this state. The hosts' reports are not changed, and still show that work.
     public Snapshot afterRunningWork() {
         Element changed = BusyFacts.without(new UnfinishedMigrations(this).finished());
         return changed == document ? this : with(changed);
     }
 
-    /// Returns the state after the running migrations, as far as a plan would not finish them by itself.
+    /// Returns the state in which the running migrations have succeeded. Under `continuity` that is this snapshot, because
+    /// its plans finish the migrations by themselves.
     public Snapshot afterMigrations() {
         Element changed = new UnfinishedMigrations(this).finished();
         return changed == document ? this : with(changed);
     }
 
-    /// Returns the state from which a later plan starts.
+    /// Returns the state from which `plan`, one of the simulated transitions, was computed.
     Snapshot at(Schedule plan) {
         return plan.input().cib() == cib() ? this : with(plan.input().cib().root());
     }
 
+    /// Returns what happens when the quorum is lost. SBD without a disk resets the hosts, whatever `no-quorum-policy` says.
     public QuorumLoss quorumLoss() {
         if (Sbd.of(document) == Sbd.WATCHDOG_ONLY) return QuorumLoss.RESET;
         return QuorumLoss.named(observe().option("no-quorum-policy").orElse(""));
@@ -183,6 +187,7 @@ public final class Snapshot {
         return observe().resources();
     }
 
+    /// Returns the policy that decides. It is `pacemaker` while Systole's scheduler has fallen back to Pacemaker's own.
     public synchronized Policy policy() {
         if (policy == null)
             policy =

@@ -77,9 +77,12 @@ public final class UnfinishedMigrations {
                 cluster.document()
                         .changingChild(
                                 "configuration", old -> changed.child("configuration").orElse(old));
-        // The policy in the CIB means nothing to Pacemaker's own scheduler.
+        // `continuity` finishes a migration after any change. But the policy in the CIB does not
+        // prove that it decides, because Pacemaker's own scheduler ignores that option.
         if (departures.stream().allMatch(RecordedMigration::isPlannedByContinuity)
                 && cluster.with(written).policy() != Policy.PACEMAKER) return Optional.empty();
+        // Collect the outages if the change takes effect after the first or the second step. Those
+        // that it would also cause after the last step are not due to its timing.
         var interrupted = new LinkedHashSet<String>();
         for (int steps = 1; steps < STEPS.size(); steps++)
             interrupted.addAll(outages(after(steps, written)));
@@ -94,8 +97,9 @@ public final class UnfinishedMigrations {
         return Optional.of(new Danger(awaited, List.copyOf(interrupted)));
     }
 
-    /// The start of a migrating VM counts, too. Pacemaker's rules may pair its `migrate_to` with the `migrate_from` of an earlier
-    /// migration, take it for stopped, and start a second copy.
+    /// Returns the resources that Pacemaker's rules would interrupt in this CIB. The start of a migrating VM counts, too:
+    /// those rules may pair its `migrate_to` with the `migrate_from` of an earlier migration, take the VM for stopped, and
+    /// start a second copy.
     private List<String> outages(Element document) {
         Schedule plan = new Snapshot(document, cluster.now(), _ -> Policy.PACEMAKER).schedule();
         List<String> migrating = departures.stream().map(RecordedMigration::resource).toList();
@@ -111,6 +115,7 @@ public final class UnfinishedMigrations {
 
     // ---- Which migrations are under way.
 
+    /// Whether this is a `migrate_to` of a migration that has neither failed nor ended, between hosts that are online.
     private boolean isUnderWay(RecordedMigration it) {
         if (!it.isDeparture() || !it.namesBothNodes() || it.hasFailed()) return false;
         if (it.isPending()) return isOnline(it);
@@ -120,9 +125,11 @@ public final class UnfinishedMigrations {
                 roleChanges(it.source(), it)
                         .filter(entry -> HistoryOrder.isNewer(entry, it.entry()))
                         .toList();
+        // After `migrate_to`, the only later operation on the source may be the pending stop.
         if (!onSource.stream()
                 .allMatch(entry -> entry.isPending() && entry.task().equals(Task.STOP)))
             return false;
+        // A later start, stop or migration on the target shows that this migration is over.
         boolean isSuperseded =
                 roleChanges(it.target(), it)
                         .filter(entry -> !entry.task().equals(Task.MIGRATE_FROM))
@@ -162,6 +169,7 @@ public final class UnfinishedMigrations {
                     roleChanges(it.source(), it)
                             .anyMatch(entry -> entry.isPending() && entry.task().equals(Task.STOP));
             boolean isArriving = !it.isPending() && histories.arrivalOf(it).isPresent();
+            // A step that has begun counts as done: 1 is migrate_to, 2 migrate_from, 3 the stop.
             int done = Math.max(steps, isStopping ? 3 : isArriving ? 2 : 1);
             result = withHistory(result, it.source(), it, done == 3 ? Task.STOP : Task.MIGRATE_TO);
             if (done > 1) result = withHistory(result, it.target(), it, Task.MIGRATE_FROM);

@@ -21,6 +21,7 @@ public record DefinitionRisks(String vm, Definition definition, StorageResources
             found.add(new Found(vm, Kind.CANNOT_MIGRATE, it.describe()));
         for (String it : definition.unchecked()) found.add(new Found(vm, Kind.NOT_CHECKED, it));
         for (HostUse use : definition.uses()) {
+            // A bridge is no storage, and `ofState` covers the state files.
             if (use.role() == HostUse.Role.BRIDGE || use.isState()) continue;
             if (use.role() == HostUse.Role.HOST_DISK)
                 found.add(new Found(vm, Kind.LOCAL_DISK, "the " + use.source()));
@@ -42,12 +43,15 @@ public record DefinitionRisks(String vm, Definition definition, StorageResources
     ///
     /// @param guest the XML of the guest if it runs on this host, otherwise the VM's definition
     public List<Found> ofState(Definition guest) {
+        // The state files that exist on this host, and of which Systole keeps no state copy.
         List<HostUse> unsaved =
                 guest.stateFiles().stream()
                         .filter(it ->
                                 definition.stateCopy().filter(copy -> copy.includes(it)).isEmpty())
                         .filter(it -> storage.locate(it.source()).exists())
                         .toList();
+        // The TPM state outlasts each stop only if both the guest and the definition make it
+        // persistent.
         if (unsaved.stream().anyMatch(it -> it.role() == HostUse.Role.TPM_STATE)
                 && !(guest.isTpmKept() && definition.isTpmKept()))
             return List.of(new Found(vm, Kind.TPM_VOLATILE, ""));

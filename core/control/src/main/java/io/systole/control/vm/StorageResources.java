@@ -25,9 +25,12 @@ public final class StorageResources {
             "/dev/((sd|vd|xvd|hd|nvme|md|loop|dm-)[^/]*|(pmem|mmcblk|zd|nbd|rbd|bcache)\\d[^/]*"
                     + "|disk/by-path/pci-[^/]*-(ata|nvme|usb|scsi)-[^/]*)";
 
+    /// A directory at which a resource mounts a file system.
+    ///
     /// @param resource the primitive, or its clone
     private record Mount(String directory, String resource) {}
 
+    /// The names of the block devices that a resource provides.
     private record Devices(Pattern names, String resource) {}
 
     private final List<Mount> mounts = new ArrayList<>();
@@ -44,14 +47,15 @@ public final class StorageResources {
                         .attribute("type")
                         .or(() -> cluster.observe().agent(instance).map(it -> it.type()))
                         .ifPresent(agent ->
-                                note(
+                                addProvider(
                                         agent,
                                         () -> cluster.observe().parameters(instance, host),
                                         top.is("group") ? primitive.id() : top.id()));
             }
     }
 
-    private void note(String agent, Supplier<Map<String, String>> parameters, String resource) {
+    /// Records the paths that a resource provides, if its agent is one of the known storage agents.
+    private void addProvider(String agent, Supplier<Map<String, String>> parameters, String resource) {
         UnaryOperator<String> value = name -> parameters.get().getOrDefault(name, "");
         switch (agent) {
             case "Filesystem" -> {
@@ -59,15 +63,15 @@ public final class StorageResources {
                     mounts.add(new Mount(value.apply("directory"), resource));
             }
             case "LVM-activate" ->
-                    note(volumes(value.apply("vgname"), value.apply("lvname")), resource);
-            case "LVM" -> note(volumes(value.apply("volgrpname"), ""), resource);
+                    addDevices(volumes(value.apply("vgname"), value.apply("lvname")), resource);
+            case "LVM" -> addDevices(volumes(value.apply("volgrpname"), ""), resource);
             case "drbd" ->
-                    note(
+                    addDevices(
                             "/dev/drbd/by-res/%s(/\\d+)?"
                                     .formatted(Pattern.quote(value.apply("drbd_resource"))),
                             resource);
             case "iscsi" ->
-                    note(
+                    addDevices(
                             "/dev/disk/by-path/.*-iscsi-%s-lun-.*"
                                     .formatted(Pattern.quote(value.apply("target"))),
                             resource);
@@ -75,7 +79,7 @@ public final class StorageResources {
         }
     }
 
-    private void note(String names, String resource) {
+    private void addDevices(String names, String resource) {
         devices.add(new Devices(Pattern.compile(names), resource));
     }
 
@@ -103,6 +107,7 @@ public final class StorageResources {
         return new OnHost(locations);
     }
 
+    /// The storage resources, combined with one host's links, mounts and devices.
     public final class OnHost {
         private final Function<String, PathLocation> locations;
 
@@ -114,6 +119,7 @@ public final class StorageResources {
             return locations.apply(path);
         }
 
+        /// Returns all names of a path on this host: first the one without links, last the path as given.
         private Stream<String> names(String path) {
             return Stream.concat(locate(path).names().stream(), Stream.of(path));
         }
@@ -129,11 +135,11 @@ public final class StorageResources {
                                     .filter(it -> isBelow(path, it.directory()))
                                     .max(
                                             Comparator.comparingInt(
-                                                    it -> real(it.directory()).length()))
+                                                    it -> realPath(it.directory()).length()))
                                     .map(Mount::resource));
         }
 
-        private String real(String path) {
+        private String realPath(String path) {
             return names(path)
                     .findFirst()
                     .orElseThrow()
@@ -144,7 +150,7 @@ public final class StorageResources {
         /// Returns whether the path is below the directory once links are resolved, because a link may lead out of the directory.
         /// A device, in contrast, is matched by any of its names.
         public boolean isBelow(String path, String directory) {
-            return (real(path) + "/").startsWith(real(directory) + "/");
+            return (realPath(path) + "/").startsWith(realPath(directory) + "/");
         }
 
         /// Returns whether a file is on storage that a cluster resource provides, or on a shared file system.

@@ -46,6 +46,7 @@ public final class VmResources {
         this.unusedId = CibValues.unusedIds(cluster.document());
     }
 
+    /// Whether the name is already an id in the CIB, or the name of a host.
     public boolean isTaken(String id) {
         return !CibValues.unusedIds(cluster.document()).apply(id).equals(id)
                 || cluster.hosts().stream().anyMatch(it -> it.isSame(id));
@@ -93,6 +94,8 @@ public final class VmResources {
                 .max(Comparator.comparingInt(it -> Collections.frequency(all, it)));
     }
 
+    /// Returns the agent's parameters for a new VM. The transport is the one that most other VMs use, and `migrate_options`
+    /// is copied if they all agree. The operator's own parameters take precedence.
     public Map<String, String> parameters(NewVm vm) {
         Kind kind = vm.definition().kind();
         var parameters = new LinkedHashMap<>(Map.of(kind.parameter, vm.file()));
@@ -106,7 +109,8 @@ public final class VmResources {
         if (options.size() == 1
                 && !options.getFirst().matches("|.*(postcopy|--p2p|--copy-storage).*"))
             parameters.put("migrate_options", options.getFirst());
-        // With a placement strategy, no host can run a VM that needs what the hosts don't declare.
+        // The agent would add utilization attributes by itself. With a placement strategy, no host
+        // can run a VM that needs an attribute which the hosts don't declare.
         if (usesUtilization())
             for (String name : kind.autosetUtilization())
                 if (!utilizationNames().contains(name))
@@ -144,6 +148,7 @@ public final class VmResources {
         return Optional.of(Integer.toString(definition.cpus())).filter(_ -> name.equals("cpu"));
     }
 
+    /// Returns the CIB with the resource of the new VM, and with its constraints on its storage.
     public Element adding(Element document, NewVm vm) {
         String id = vm.id();
         var meta =
@@ -154,16 +159,17 @@ public final class VmResources {
         var utilization = new LinkedHashMap<String, String>();
         for (String name : utilizationNames())
             utilization(name, vm.definition()).ifPresent(it -> utilization.put(name, it));
-        // Enough to copy the memory three times over a gigabit link.
-        long migration = 120 + 30 * (vm.definition().memory() / 1024);
-        // A migration that outlives its timeout freezes the guest.
-        if (vm.definition().guestKind().lacks(GuestCapability.TIMEOUT)) migration *= 5;
+        // The timeout in seconds: enough to copy the memory three times over a gigabit link.
+        long migrationTimeout = 120 + 30 * (vm.definition().memory() / 1024);
+        // Under some hypervisors a migration continues after its timeout, and that leaves the guest
+        // frozen. They get a wider margin.
+        if (vm.definition().guestKind().lacks(GuestCapability.TIMEOUT)) migrationTimeout *= 5;
         Element operations =
                 Element.of("operations")
                         .adding(operation(id, "start", 0, 120))
                         .adding(operation(id, "stop", 0, 180))
                         .adding(operation(id, "monitor", 30, 60))
-                        .adding(operation(id, "migrate_to", 0, migration))
+                        .adding(operation(id, "migrate_to", 0, migrationTimeout))
                         .adding(operation(id, "migrate_from", 0, 120));
         Element primitive =
                 Element.of(

@@ -17,11 +17,13 @@ import java.util.Optional;
 /// drains and maintenance runs continue, and past ones don't begin again. The notes about failed service checks also stay as they
 /// are now.
 public final class EarlierConfiguration {
+    /// The node attributes of drains and maintenance runs, which keep their present values.
     private static final List<String> UNDER_WAY =
             List.of("standby", "systole-drain", "systole-reason", "systole-run");
 
     private EarlierConfiguration() {}
 
+    /// Returns the present CIB with the configuration of `earlier`.
     public static Element restored(Element present, Element earlier) {
         Element changed =
                 TreeEdit.existingChild(
@@ -49,6 +51,7 @@ public final class EarlierConfiguration {
         return changed;
     }
 
+    /// Returns `changed` with the host's attribute as it is in `present`.
     private static Element withPresent(
             Element changed, Element present, NodeName host, String name) {
         Optional<String> now = CibValues.attribute(present, host, name);

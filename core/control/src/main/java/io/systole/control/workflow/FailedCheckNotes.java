@@ -47,7 +47,8 @@ public final class FailedCheckNotes {
         return changed;
     }
 
-    /// Whether a note may be missing or outdated. This test does not run the scheduler.
+    /// Whether any note exists, or a history has a failed check after a migration. Only then can [#due] find a change. This
+    /// test does not run the scheduler.
     public static boolean exist(Element document) {
         var histories = OperationHistories.of(document);
         return !noted(document).isEmpty()

@@ -57,12 +57,13 @@ public final class ForcedMigrations {
                 problems.stream().map(MigrationProblem::resource).collect(Collectors.toSet()));
     }
 
+    /// Returns the CIB in which each of these VMs is listed as forced on the host where it runs.
     public static Element withForcedVms(Snapshot cluster, Collection<String> vms) {
         Element document = cluster.document();
         for (PrimitiveState vm : cluster.observe().primitives())
             if (vms.contains(vm.id()))
                 for (NodeName host : vm.nodes()) {
-                    var all = new LinkedHashSet<>(on(document, host));
+                    var all = new LinkedHashSet<>(forcedVms(document, host));
                     all.add(vm.id());
                     document = with(document, host, all);
                 }
@@ -71,7 +72,7 @@ public final class ForcedMigrations {
 
     static boolean exist(Element document) {
         return CibValues.clusterNodes(document).keySet().stream()
-                .anyMatch(it -> !on(document, it).isEmpty());
+                .anyMatch(it -> !forcedVms(document, it).isEmpty());
     }
 
     /// Returns the CIB without the attributes of requests that have ended, if there are any.
@@ -80,11 +81,13 @@ public final class ForcedMigrations {
                 .filter(it -> it != view.document() && view.allowsChange());
     }
 
+    /// Removes the attribute of each host on which no listed VM still has to leave.
+    ///
     /// @param changed the view's CIB, from which a request may have been removed
     static Element withoutEnded(ClusterView view, Element changed) {
         Element document = changed;
         for (NodeName host : view.snapshot().clusterNodes()) {
-            List<String> vms = on(changed, host);
+            List<String> vms = forcedVms(changed, host);
             if (!vms.isEmpty()
                     && vms.stream().noneMatch(it -> isAskedToLeave(view, changed, it, host)))
                 document =
@@ -101,7 +104,7 @@ public final class ForcedMigrations {
                                 .anyMatch(it -> MigrationRule.isRequested(document, vm, it)));
     }
 
-    private static List<String> on(Element document, NodeName host) {
+    private static List<String> forcedVms(Element document, NodeName host) {
         return CibValues.attribute(document, host, UnfitHosts.FORCED)
                 .map(it -> List.of(it.split(",")))
                 .orElse(List.of());

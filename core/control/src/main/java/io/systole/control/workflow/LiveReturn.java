@@ -17,28 +17,30 @@ public final class LiveReturn {
     /// Returns `changed` without the harmful moves. Each move back is a new [TemporaryRule], which is removed if the move would
     /// interrupt something.
     public static Element only(Snapshot before, Element changed) {
-        var called = new ArrayList<>(TemporaryRule.resources(changed));
-        called.removeIf(resource ->
+        var returning = new ArrayList<>(TemporaryRule.resources(changed));
+        returning.removeIf(resource ->
                 TemporaryRule.target(before.document(), resource)
                         .equals(TemporaryRule.target(changed, resource)));
-        if (called.isEmpty()) return changed;
+        if (returning.isEmpty()) return changed;
         // First exclude all resources that can't migrate. The plan may not show their move yet: it
         // may become possible only when a clone has set an attribute on the target.
-        Set<String> cold =
+        Set<String> unmigratable =
                 before.observe().primitives().stream()
                         .filter(it -> !it.migratable() && !it.nodes().isEmpty())
                         .map(PrimitiveState::id)
                         .collect(Collectors.toSet());
         Element document = changed;
-        List<String> left = containing(changed, called, cold);
+        List<String> excluded = containing(changed, returning, unmigratable);
+        // Removing a move changes the plan, so plan again until no remaining move interrupts
+        // anything.
         do {
-            for (String resource : left) document = TemporaryRule.removed(document, resource);
-            called.removeAll(left);
-            left =
-                    called.isEmpty()
+            for (String resource : excluded) document = TemporaryRule.removed(document, resource);
+            returning.removeAll(excluded);
+            excluded =
+                    returning.isEmpty()
                             ? List.of()
-                            : containing(changed, called, interrupting(before.with(document)));
-        } while (!left.isEmpty());
+                            : containing(changed, returning, interrupting(before.with(document)));
+        } while (!excluded.isEmpty());
         return document;
     }
 

@@ -27,6 +27,10 @@ import java.util.stream.Stream;
 /// The state machine of a maintenance run, in which one host after the other is drained, worked on and refilled with its
 /// resources. A node attribute ([RunHostState]) records each host's progress, so that any process can continue the run. Methods
 /// that change the run return the changed CIB.
+///
+/// In its *turn* a host goes from `WAITING` through `DRAINING`, `WORKING` and `RETURNING` to `DONE`. [#due(ClusterView)]
+/// takes the steps that need no operator. Only the end of the work is reported from outside ([#worked]), unless the run
+/// waits for a reboot.
 public final class MaintenanceRun {
     /// The key for the boot id that the host had before the awaited reboot.
     private static final String BOOT = "boot";
@@ -45,6 +49,7 @@ public final class MaintenanceRun {
         DRAINING,
         /// The host is empty and can be worked on.
         WORKING,
+        /// The host is back in service, and its resources are moving back.
         RETURNING,
         DONE,
         SKIPPED;
@@ -105,6 +110,7 @@ public final class MaintenanceRun {
         if (cluster.reports().runCommand() != RunCommandState.GONE
                 || !RunOptions.of(document).hasCommand()) return false;
         Optional<NodeName> current = current(document);
+        // A run whose work has failed is reported as failed, not as interrupted.
         if (current.filter(host -> has(document, host, Remark.FAILED)).isPresent()) return false;
         return of(document).containsValue(State.WAITING)
                 || of(document).containsValue(State.DRAINING)
@@ -195,6 +201,8 @@ public final class MaintenanceRun {
         return RunHostState.of(document, host).map(RunHostState::ran).orElse(List.of());
     }
 
+    /// Begins a run over these hosts, in this order. The other hosts get position 0, which only records their resources, so
+    /// that these can be moved back at the end.
     public static Element begin(Element document, List<NodeName> hosts) {
         Element changed = document;
         for (NodeName host : CibValues.hosts(document).keySet()) {
@@ -217,6 +225,8 @@ public final class MaintenanceRun {
         return changed;
     }
 
+    /// Sets the host's state, and drops the words of its attribute that belonged to the former state. The run's options
+    /// stay until the turn is over, and the remark `aborted` stays unless the host is done.
     private static Element with(Element document, NodeName host, State state) {
         Predicate<String> isKept =
                 word ->
@@ -312,6 +322,7 @@ public final class MaintenanceRun {
                 .map(host -> beginTurn(view.snapshot(), host));
     }
 
+    /// Drains the host. If that would interrupt resources without consent, it pauses the run instead.
     private static Element beginTurn(Snapshot cluster, NodeName host) {
         Element drained = Drain.begin(cluster.document(), host, cluster.now());
         if (RunOptions.isForced(drained)) {
@@ -358,22 +369,12 @@ public final class MaintenanceRun {
                 : Optional.of(LiveReturn.only(view.snapshot(), changed));
     }
 
+    /// Returns the CIB with the next state of the current host, if that is due.
     private static Optional<Element> due(ClusterView view, NodeName host) {
         Element document = view.document();
         return switch (of(document).get(host)) {
             case DRAINING ->
-                    view.host(host) instanceof HostState.Empty
-                                    && !(view.shutdown(host) instanceof ShutdownSafety.CostsQuorum)
-                                    && RunOptions.pausedFor(document).isEmpty()
-                                    && !FailedCheckNotes.isAnyAwaited(
-                                            view,
-                                            Drain.ran(document, host).stream()
-                                                    .flatMap(it ->
-                                                            ResourceSettings.primitives(
-                                                                    document, it)
-                                                                    .stream())
-                                                    .toList())
-                                    && view.allowsChange()
+                    isReadyForWork(view, host) && view.allowsChange()
                             ? Optional.of(emptied(view.snapshot(), host))
                             : Optional.empty();
             case WORKING ->
@@ -390,5 +391,19 @@ public final class MaintenanceRun {
                             : Optional.empty();
             case null, default -> Optional.empty();
         };
+    }
+
+    /// Whether a drained host may be worked on: it is empty, its shutdown is not known to cost the quorum, no unhealthy VM
+    /// has paused the run, and no VM that has left it still awaits its service check.
+    private static boolean isReadyForWork(ClusterView view, NodeName host) {
+        Element document = view.document();
+        return view.host(host) instanceof HostState.Empty
+                && !(view.shutdown(host) instanceof ShutdownSafety.CostsQuorum)
+                && RunOptions.pausedFor(document).isEmpty()
+                && !FailedCheckNotes.isAnyAwaited(
+                        view,
+                        Drain.ran(document, host).stream()
+                                .flatMap(it -> ResourceSettings.primitives(document, it).stream())
+                                .toList());
     }
 }

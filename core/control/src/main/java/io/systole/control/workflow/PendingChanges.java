@@ -41,8 +41,8 @@ public final class PendingChanges {
         return FailedCheckNotes.due(view.snapshot())
                 .or(() -> Restart.due(view))
                 .or(() -> RestartInPlace.due(view))
-                .or(() -> fulfilledRule(view).map(it -> ForcedMigrations.withoutEnded(view, it)))
-                .or(() -> refilledHost(view))
+                .or(() -> withoutFinishedRule(view).map(it -> ForcedMigrations.withoutEnded(view, it)))
+                .or(() -> withoutFinishedRefill(view))
                 .or(() -> ForcedMigrations.due(view))
                 .or(() -> MaintenanceRun.due(view))
                 .or(() ->
@@ -50,8 +50,9 @@ public final class PendingChanges {
                                 .filter(_ -> view.allowsChange()));
     }
 
-    /// Removes a temporary rule that has expired, or whose move has succeeded, has failed or is impossible.
-    private static Optional<Element> fulfilledRule(ClusterView view) {
+    /// Returns the CIB without one [TemporaryRule], the location rule of a single move. A rule is finished if it has
+    /// expired, or if its move has succeeded, has failed or is impossible.
+    private static Optional<Element> withoutFinishedRule(ClusterView view) {
         Element document = view.document();
         for (String resource : TemporaryRule.resources(document)) {
             NodeName target = TemporaryRule.target(document, resource).orElseThrow();
@@ -59,11 +60,11 @@ public final class PendingChanges {
             // change does no harm: the failure has already ended the transition.
             if (hasFailed(view, resource, target))
                 return Optional.of(TemporaryRule.removed(document, resource));
-            boolean isThere =
+            boolean hasArrived =
                     Drain.movableOn(document, target).contains(resource)
                             && view.uncertainVms(resource).isEmpty();
             // The rules for a host that is being refilled stay until all VMs have arrived.
-            if ((isThere
+            if ((hasArrived
                             || isUnfit(view, resource, target)
                             || TemporaryRule.isExpired(document, resource, view.now()))
                     && view.isSettled(resource)
@@ -91,7 +92,8 @@ public final class PendingChanges {
                                 && it.at().filter(at -> !at.isBefore(since)).isPresent());
     }
 
-    private static Optional<Element> refilledHost(ClusterView view) {
+    /// Returns the CIB without the drain's note on one host to which no resource is still returning.
+    private static Optional<Element> withoutFinishedRefill(ClusterView view) {
         Element document = view.document();
         return CibValues.hosts(document).keySet().stream()
                 .filter(host -> Drain.isReturning(document, host))

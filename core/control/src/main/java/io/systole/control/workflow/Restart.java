@@ -90,6 +90,7 @@ public final class Restart {
         // Before this host has joined, every resource seems stopped.
         if (!CibValues.isAnyHostOnline(document)) return Optional.empty();
 
+        // A resource that is still active can't be stopped if nothing more is planned for it.
         return resources(document).stream()
                 .filter(resource ->
                         isExpired(document, resource, view.now())

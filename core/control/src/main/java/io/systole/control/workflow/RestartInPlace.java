@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 /// Each resource that the restart stops gets a location rule that expires. [PendingChanges] removes the rules when all these
 /// resources have started, on any host.
 public final class RestartInPlace {
+    /// Part of a rule's id, as in `systole-restart-db-keeps-web`: the restart of db keeps web on its host.
     private static final String INFIX = "-keeps-";
 
     /// Above the usual preferences, and below a move or a pin.
@@ -30,7 +31,9 @@ public final class RestartInPlace {
 
     private RestartInPlace() {}
 
-    /// @param stopping the cluster in which the restart has begun. Clone instances get no rule
+    /// Adds a rule for the resource and for each dependant that stops with it. Clone instances get no rule.
+    ///
+    /// @param stopping the cluster in which the restart has begun
     public static Element begin(Snapshot stopping, String resource) {
         List<String> parts = ResourceSettings.primitives(stopping.document(), resource);
         Set<String> single = stopping.cib().resources().unclonedPrimitives();
@@ -78,6 +81,7 @@ public final class RestartInPlace {
                 .map(resource -> without(view.document(), resource::equals));
     }
 
+    /// Whether the stop has been lifted, and each kept resource has nothing more to do or a rule that has expired.
     private static boolean isOver(ClusterView view, String resource) {
         return !Restart.isStopping(view.document(), resource)
                 && rules(view.document(), resource::equals).stream()

@@ -35,6 +35,7 @@ record RunHostState(int position, State state, List<String> words, List<String> 
                                 Drain.parseRan(text)));
     }
 
+    /// Returns the CIB with this state in the host's attribute.
     Element in(Element document, NodeName host) {
         if (position == 0 && ran.isEmpty())
             return CibValues.withoutAttribute(document, host, ATTRIBUTE);
@@ -63,6 +64,7 @@ record RunHostState(int position, State state, List<String> words, List<String> 
                 position, state, Stream.concat(others, Stream.of(word)).toList(), ran);
     }
 
+    /// Returns a copy with only the words whose names pass the test.
     RunHostState keeping(Predicate<String> name) {
         return new RunHostState(
                 position, state, words.stream().filter(it -> name.test(name(it))).toList(), ran);

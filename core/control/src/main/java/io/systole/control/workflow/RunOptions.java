@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// @param hasWork    `--work` was given. Its shell command is not stored
 /// @param hasCommand a `systole` command drives the run, and renews a lease to show that it is alive (`RunCommandState`)
 public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
-    /// The key for a required reboot. Its value is the boot id from before the reboot.
+    /// The key for a required reboot. Its value is the boot id from before the reboot, or empty if that is unknown.
     private static final String REBOOT = "reboot";
 
     private static final String WORK = "work";
@@ -35,6 +35,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
 
     private static final String TOLERATED = "tolerated";
 
+    /// The keys that outlast a change of the host's state, until its turn is over.
     static final List<String> WORDS =
             List.of(REBOOT, WORK, COMMAND, ACCEPTED, FORCED, UNHEALTHY, TOLERATED);
 
@@ -165,15 +166,17 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
     }
 
     /// Returns the resources that the host's drain would interrupt without consent.
+    ///
+    /// @param drained the CIB in which the drain has begun
     static List<String> unaccepted(Snapshot cluster, NodeName host, Element drained) {
         var accepted = RunHostState.of(cluster.document(), host).flatMap(it -> it.list(ACCEPTED));
         if (accepted.isEmpty()) return List.of();
-        List<String> others =
+        List<String> notAccepted =
                 interrupted(cluster.with(drained)).stream()
                         .filter(it -> !accepted.get().contains(it))
                         .toList();
-        List<String> anyway = others.isEmpty() ? List.of() : interrupted(cluster);
-        return others.stream().filter(it -> !anyway.contains(it)).toList();
+        List<String> evenWithoutDrain = notAccepted.isEmpty() ? List.of() : interrupted(cluster);
+        return notAccepted.stream().filter(it -> !evenWithoutDrain.contains(it)).toList();
     }
 
     private static List<String> interrupted(Snapshot cluster) {

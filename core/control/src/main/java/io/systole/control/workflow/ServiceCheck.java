@@ -23,9 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The configuration of a VM's service check (`systole check`), which tests whether the service in the guest is up. The resource
-/// agents run the script `check-guest`, which reads this configuration from the VM's meta-attributes.
+/// The configuration of a VM's service check (`systole check`), which tests whether the service in the guest is up. The
+/// resource agents run the script `check-guest`, which reads this configuration from the VM's meta-attributes.
 ///
+/// @param spec    what is tested, in one of the [#FORMS]
 /// @param timeout for how long the service is awaited after a start
 public record ServiceCheck(String spec, Duration timeout) {
 
@@ -100,6 +101,7 @@ public record ServiceCheck(String spec, Duration timeout) {
             changed =
                     ResourceSettings.withParameter(
                             changed, vm, PARAMETER, String.join(" ", scripts));
+            // Without on-change=keep, the new parameter would restart the VM.
             if (cluster.observe().metaAttribute(vm, "on-change").isEmpty())
                 changed = ResourceSettings.with(changed, vm, "on-change", "keep");
             changed = withDigest(cluster, changed, vm);
@@ -108,6 +110,7 @@ public record ServiceCheck(String spec, Duration timeout) {
         return withStart(changed, vm, present, timeout.plus(START_RESERVE));
     }
 
+    /// Stores the [#DIGEST] if the VM runs, and has no earlier change that awaits a restart.
     private static Element withDigest(Snapshot before, Element changed, String vm) {
         return before.observe().primitives().stream()
                 .filter(it -> it.id().equals(vm) && !it.keptAfterChange())
@@ -136,7 +139,7 @@ public record ServiceCheck(String spec, Duration timeout) {
             Element document, String vm, Duration present, Duration needed) {
         String timeout = Math.max(present.toSeconds(), needed.toSeconds()) + "s";
         String id = CibValues.unusedIds(document).apply(vm + "-start-for-check");
-        Element made = Element.of("op", "id", id, "name", "start", "interval", "0s");
+        Element newStart = Element.of("op", "id", id, "name", "start", "interval", "0s");
         return ResourceSettings.changing(
                 document,
                 vm,
@@ -149,9 +152,9 @@ public record ServiceCheck(String spec, Duration timeout) {
                                         TreeEdit.child(
                                                 all,
                                                 it -> it.attribute("name", "").equals("start"),
-                                                made,
+                                                newStart,
                                                 it ->
-                                                        it != made && present.compareTo(needed) >= 0
+                                                        it != newStart && present.compareTo(needed) >= 0
                                                                 ? it
                                                                 : it.with("timeout", timeout))));
     }
@@ -241,7 +244,8 @@ public record ServiceCheck(String spec, Duration timeout) {
         };
     }
 
-    /// Returns the hosts that are online and may lack the script.
+    /// Returns the hosts that are online and may lack the script. Without a precheck report, nothing shows that Systole is
+    /// installed on a host.
     public static List<NodeName> hostsWithoutReport(Snapshot cluster) {
         return cluster.clusterNodes().stream()
                 .filter(it ->

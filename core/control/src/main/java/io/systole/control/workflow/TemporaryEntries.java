@@ -18,14 +18,16 @@ public final class TemporaryEntries {
     /// removed.
     public static List<String> otherChanges(Element before, Element after, Disclosure disclosure) {
         if (CibValues.hasSameConfiguration(before, after)) return List.of();
-        Set<String> reasons =
+        // Only the reasons that exist afterwards are compared, so a removed one makes no
+        // difference.
+        Set<String> reasonIds =
                 after.children("configuration")
                         .flatMap(Element::selfAndDescendants)
                         .filter(it -> it.attribute("name", "").equals(CibValues.REASON))
                         .map(Element::id)
                         .collect(Collectors.toSet());
         return ConfigurationDifference.between(
-                without(before, reasons), without(after, reasons), disclosure);
+                without(before, reasonIds), without(after, reasonIds), disclosure);
     }
 
     private static Element without(Element document, Set<String> keptIds) {

@@ -10,8 +10,10 @@ import java.util.List;
 /// this moment, because a retry makes a domain with another id. The rule does not rely on the cluster's record of pending
 /// operations.
 public sealed interface LeftoverRemoval {
+    /// The guest runs on the host `runsOn`, so the copy may be destroyed.
     record Allowed(NodeName runsOn) implements LeftoverRemoval {}
 
+    /// A migration may still complete the copy.
     record MigrationUnderWay() implements LeftoverRemoval {}
 
     /// No host has confirmed that it has the guest. The copy may be all that is left of the guest.
@@ -27,8 +29,11 @@ public sealed interface LeftoverRemoval {
     /// The resource is unmanaged or in maintenance, so somebody may be working on it by hand.
     record Unmanaged(NodeName runsOn) implements LeftoverRemoval {}
 
+    /// The guest runs elsewhere, but `systoled` changes nothing without quorum.
     record NoQuorum(NodeName runsOn) implements LeftoverRemoval {}
 
+    /// Decides about a copy. [XenDomainReport] explains how a report about the guest is known to be newer than the copy.
+    ///
     /// @param all what the hosts have reported
     static LeftoverRemoval of(
             XenDomainReport copy, List<XenDomainReport> all, XenResources cluster) {

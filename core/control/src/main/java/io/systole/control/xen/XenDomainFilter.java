@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 public final class XenDomainFilter {
     private XenDomainFilter() {}
 
+    /// Returns this host's reports. Each has *marks*: a copy has a unique one of its own, and a guest repeats those of its
+    /// copies, to prove that it was seen after them. See [XenDomainReport].
+    ///
     /// @param received     what all hosts had reported before the domains were listed
     /// @param resources the resource ids by guest name; other domains are not the cluster's
     /// @param run       an id that makes the marks of copies unique. It differs from host to host and from boot to boot, unlike

@@ -56,6 +56,7 @@ public final class XenProblems {
                                 command));
     }
 
+    /// Returns the advice that leads up to the command, or empty if the copy is part of a running migration.
     private static Optional<String> remedy(XenDomainReport copy, LeftoverRemoval removal) {
         String vm = copy.resource();
         return switch (removal) {
