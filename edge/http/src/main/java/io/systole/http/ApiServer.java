@@ -49,7 +49,7 @@ public final class ApiServer implements AutoCloseable {
         var feed =
                 ClusterFeed.start(
                         cluster.cluster(), cluster.time(), cluster.policy(), cluster.name());
-        var questions = new QueryExecutor();
+        var queries = new QueryExecutor();
         var users =
                 new Users((user, password) ->
                         authenticator
@@ -60,7 +60,7 @@ public final class ApiServer implements AutoCloseable {
                         cluster.cluster(),
                         feed,
                         cluster.past(),
-                        questions,
+                        queries,
                         users,
                         cluster.host(),
                         user -> operated(cluster, user));
@@ -70,7 +70,7 @@ public final class ApiServer implements AutoCloseable {
                     configure(config, listeners);
                     addRoutes(config, routes, guard);
                 });
-        var server = new ApiServer(feed, questions, javalin);
+        var server = new ApiServer(feed, queries, javalin);
         try {
             javalin.start();
             return server;

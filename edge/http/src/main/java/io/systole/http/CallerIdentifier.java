@@ -22,6 +22,7 @@ record CallerIdentifier(Authenticator signIn, Users users) {
     /// Returns the user, or empty unless the caller is signed in and may see the cluster.
     Optional<User> of(Context context) {
         return switch (Connectors.kind(connection(context).getConnector())) {
+            // The loopback port serves only a simulated cluster, where everybody may do everything.
             case LOOPBACK -> Optional.of(new User(System.getProperty("user.name"), true));
             case UNIX_SOCKET -> localUser(peer(connection(context)));
             case TLS ->

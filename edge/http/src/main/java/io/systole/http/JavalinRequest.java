@@ -52,7 +52,8 @@ record JavalinRequest(Context context, Optional<User> caller, Content expected)
         };
     }
 
-    /// Reads the body, and requires this content type. Pages of other sites can't send that type without a CORS preflight.
+    /// Reads the body, and requires this content type. That protects against forged requests, because pages of other sites
+    /// can't send the type without a CORS preflight.
     private String body(String type, int longest) {
         String given = header("Content-Type").orElse("").split(";", 2)[0];
         if (!given.strip().equalsIgnoreCase(type))

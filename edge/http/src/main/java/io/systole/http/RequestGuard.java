@@ -32,6 +32,7 @@ record RequestGuard(CallerIdentifier callers) {
                 caller -> {
                     OriginFilter.check(context);
                     var call = new JavalinRequest(context, caller, route.takes());
+                    // `user()` throws a refusal if nobody is signed in.
                     if (route.access() != Access.EVERYBODY) call.user();
                     if (route.access() == Access.OPERATORS) call.user().checkMayChange();
                     ApiResponse response =
@@ -44,10 +45,11 @@ record RequestGuard(CallerIdentifier callers) {
 
     /// Answers a request for an unknown path or method.
     void handleUnknown(Context context) {
-        secure(context);
+        setSecurityHeaders(context);
         refuse(context, unknown(context));
     }
 
+    /// Returns the refusal for an unknown path. Only a caller who is signed in learns that the path does not exist.
     private Refusal unknown(Context context) {
         try {
             if (callers.of(context).isEmpty()) return Refusal.notSignedIn();
@@ -68,7 +70,7 @@ record RequestGuard(CallerIdentifier callers) {
             handleUnknown(context);
             return;
         }
-        secure(context);
+        setSecurityHeaders(context);
         ResponseWriter.send(context, file.get());
     }
 
@@ -77,7 +79,7 @@ record RequestGuard(CallerIdentifier callers) {
         void run(Optional<User> caller) throws IOException, InterruptedException;
     }
 
-    private static void secure(Context context) {
+    private static void setSecurityHeaders(Context context) {
         context.header("Content-Security-Policy", CONTENT_SECURITY_POLICY)
                 .header("X-Content-Type-Options", "nosniff")
                 .header("Referrer-Policy", "no-referrer")
@@ -87,7 +89,7 @@ record RequestGuard(CallerIdentifier callers) {
 
     private void guard(Context context, Access access, Work work)
             throws IOException, InterruptedException {
-        secure(context);
+        setSecurityHeaders(context);
         Optional<User> caller = Optional.empty();
         try {
             caller = caller(context, access);
@@ -107,7 +109,8 @@ record RequestGuard(CallerIdentifier callers) {
         }
     }
 
-    /// A user who has lost all rights can still sign out, or sign in as another user.
+    /// Identifies the caller. On a route for everybody, an excluded user counts as not signed in, and so can still sign
+    /// out, or sign in as another user.
     private Optional<User> caller(Context context, Access access) {
         try {
             return callers.of(context);

@@ -22,6 +22,8 @@ final class DiskJobs {
 
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
 
+    /// Returns the domain's backup or block job, if it has one. The file is parsed again only when it has changed.
+    ///
     /// @param root the root of the file system
     /// @throws IOException if the status file exists, but can't be read or understood
     Optional<DiskJob> of(Path root, String domain) throws IOException {
@@ -33,7 +35,7 @@ final class DiskJobs {
         try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
             if (!(XmlTreeReader.parse(in, "") instanceof XmlTreeReader.Parsed.Tree(var status)))
                 throw new IOException(file + " is not valid XML");
-            Optional<DiskJob> job = in(status, domain);
+            Optional<DiskJob> job = findJob(status, domain);
             seen.put(domain, new Seen(stamp.get(), job));
             return job;
         } catch (NoSuchFileException ended) {
@@ -41,11 +43,11 @@ final class DiskJobs {
         }
     }
 
-    private static Optional<DiskJob> in(Element status, String domain) {
-        String longJob = status.child("job").map(it -> it.attribute("async", "")).orElse("");
-        if (longJob.equals("backup")) return Optional.of(new DiskJob(domain, Optional.empty()));
-        // A migration that copies disks has block jobs of its own.
-        if (longJob.startsWith("migration")) return Optional.empty();
+    private static Optional<DiskJob> findJob(Element status, String domain) {
+        String asyncJob = status.child("job").map(it -> it.attribute("async", "")).orElse("");
+        if (asyncJob.equals("backup")) return Optional.of(new DiskJob(domain, Optional.empty()));
+        // A migration that copies disks has block jobs of its own, which must not count.
+        if (asyncJob.startsWith("migration")) return Optional.empty();
         return status.children("blockjobs")
                 .flatMap(it -> it.children("blockjob"))
                 .flatMap(it -> it.children("disk"))

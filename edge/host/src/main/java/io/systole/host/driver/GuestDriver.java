@@ -51,6 +51,8 @@ public interface GuestDriver {
     /// @param resources the cluster's VMs, by domain name
     List<ListedDomain> list(Map<String, String> resources) throws IOException;
 
+    /// Compares the running guests with their definitions.
+    ///
     /// @param definitions by domain name
     Inspection inspect(Map<String, Definition> definitions) throws IOException;
 
@@ -67,6 +69,8 @@ public interface GuestDriver {
     /// @throws IOException if the connection can't be tested, with the reason
     List<String> connectionTest(Guest vm, NodeName target) throws IOException;
 
+    /// Returns the counters of processor time and memory.
+    ///
     /// @param resources the cluster's VMs, by domain name
     default HypervisorLoad load(Map<String, String> resources) throws IOException {
         return HypervisorLoad.NONE;

@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 /// The [GuestDriver] for what all of libvirt's hypervisors have in common. By itself it serves [GuestKind#OTHER].
 sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirtDriver {
     static final Duration LIMIT = Duration.ofSeconds(20);
+    /// Separates two lists in the output of `virsh`.
     private static final String SEPARATOR = "/";
 
     /// The URIs of other hosts that may be tested. Other transports and parameters can name a program, which would run as root.
@@ -56,8 +57,8 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
         return GuestKind.ofLibvirt(uri);
     }
 
-    /// Returns whether libvirt is worth a query, which would start it. A remote hypervisor is not: every host would report its
-    /// domains as its own.
+    /// Returns whether libvirt should be queried: the URI is local, and status files show running domains. A needless query
+    /// would start libvirt. A remote hypervisor is never queried, because every host would report its domains as its own.
     boolean mayHaveGuests() {
         return uri.matches("\\w+(\\+unix)?:///(system)?") && running.mayHaveGuests();
     }
@@ -87,17 +88,17 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
         Programs.Result answer =
                 host.attempt(LIMIT, List.of("virsh", "--readonly", "--connect", uri, lists));
         List<String> lines = answer.output().lines().toList();
-        int middle = lines.indexOf(SEPARATOR);
-        if (answer.exitCode() != 0 || middle < 0 || answer.errors().contains("error:"))
+        int separatorIndex = lines.indexOf(SEPARATOR);
+        if (answer.exitCode() != 0 || separatorIndex < 0 || answer.errors().contains("error:"))
             throw new IOException(
                     "virsh: " + answer.errors().lines().findFirst().orElse("no list"));
         return lines.stream()
-                .skip(middle + 1)
+                .skip(separatorIndex + 1)
                 .filter(it -> !it.isEmpty())
                 .map(it ->
                         new ListedDomain(
                                 it,
-                                lines.subList(0, middle).contains(it)
+                                lines.subList(0, separatorIndex).contains(it)
                                         ? State.PAUSED
                                         : State.RUNNING,
                                 Optional.ofNullable(resources.get(it)),

@@ -30,9 +30,11 @@ public final class LibvirtGuests {
     /// The lifetime of a cache entry, in case libvirt changes a domain without rewriting its status file.
     private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
-    /// How long a domain that has ended is remembered. It may have got a snapshot on another host since.
-    private static final Duration MEMORY = Duration.ofSeconds(30);
+    /// How long [#last] still returns a domain that has ended. Later its XML may be outdated, because the guest may have
+    /// got a snapshot on another host.
+    private static final Duration ENDED_MAX_AGE = Duration.ofSeconds(30);
 
+    /// Matches the answer for one domain: the line with its state, then its XML.
     private static final Pattern DUMP =
             Pattern.compile(
                     "(?ms)^((?:running|idle|paused|in shutdown|shut off|crashed|pmsuspended|no state)\\b[^\\n<]*)\\s*^(<domain .*?^</domain>\\n?)");
@@ -79,7 +81,7 @@ public final class LibvirtGuests {
         this.root = root;
     }
 
-    /// Looks up the named domains.
+    /// Looks up the named domains. The answer is empty unless the URI is that of a local QEMU or Xen.
     public Answer running(String uri, Collection<String> names) throws IOException {
         if (!uri.matches("(qemu|xen)(\\+unix)?:///(system)?"))
             return new Answer(Map.of(), Map.of());
@@ -116,6 +118,7 @@ public final class LibvirtGuests {
             }
         if (!changed.isEmpty() && answer.errors().contains("failed to connect"))
             throw new IOException(firstError(answer));
+        // The domains that are left in `changed` got no answer.
         var unreadable = new LinkedHashMap<String, String>();
         for (String name : changed.keySet())
             // A domain may have ended meanwhile.
@@ -131,7 +134,7 @@ public final class LibvirtGuests {
     /// Returns the domain as it was last seen, even if it has just ended.
     public Optional<RunningDomain> last(String name) {
         return Optional.ofNullable(seen.get(name))
-                .filter(it -> Duration.between(it.confirmed, Instant.now()).compareTo(MEMORY) < 0)
+                .filter(it -> Duration.between(it.confirmed, Instant.now()).compareTo(ENDED_MAX_AGE) < 0)
                 .map(Seen::domain);
     }
 

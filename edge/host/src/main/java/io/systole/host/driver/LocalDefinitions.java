@@ -22,11 +22,14 @@ public final class LocalDefinitions {
     /// The largest definition, in bytes. A VM's parameter may name a disk image by mistake.
     private static final int MAX_LENGTH = 1 << 20;
 
+    /// A copy of a definition, and its parsed form for the prechecks.
     public record Entry(DefinitionCopy copy, DefinitionPrecheck check) {}
 
     /// How long [#recent] trusts a file on a mount that may hang.
     private static final Duration RECENT = Duration.ofSeconds(5);
 
+    /// An entry, with the stamps of the definition and of its list of versions, and the time at which they were last
+    /// compared.
     private record Cached(FileStamp file, Optional<FileStamp> versions, Entry entry, Instant at) {}
 
     private final MountGuard mounts;

@@ -54,7 +54,8 @@ final class QemuDriver extends LibvirtDriver {
         return new HypervisorLoad(vms, Optional.empty());
     }
 
-    /// The time that the guest's vCPUs have waited for a core counts as processor time: it is demand, too.
+    /// Parses one domain's statistics, which are in nanoseconds and KiB. The time that the guest's vCPUs have waited for a
+    /// core counts as processor time, because it is demand, too.
     private static HypervisorLoad.Vm load(String resource, String domain, String statistics) {
         var values = new HashMap<String, Double>();
         for (MatchResult it : LOAD_STATISTIC.matcher(statistics).results().toList())
@@ -98,6 +99,7 @@ final class QemuDriver extends LibvirtDriver {
                 Duration.ofMillis(values.getOrDefault("downtime", 0L)));
     }
 
+    /// Returns the value if it is present and greater than the limit.
     private static OptionalLong above(long limit, @Nullable Long value) {
         return value != null && value > limit ? OptionalLong.of(value) : OptionalLong.empty();
     }
@@ -151,7 +153,8 @@ final class QemuDriver extends LibvirtDriver {
         }
     }
 
-    /// The domain's job might also be a backup, a snapshot or an incoming migration.
+    /// Fails unless the domain's job is an outgoing migration. It might also be a backup, a snapshot or an incoming
+    /// migration.
     private void checkIsLeaving(String domain) throws IOException {
         if (!hasJobLine(domain, "Operation: *Outgoing migration"))
             throw new IOException("libvirt reports no outgoing migration");
@@ -163,8 +166,11 @@ final class QemuDriver extends LibvirtDriver {
                 .find();
     }
 
-    /// After an abort the agent's `virsh` notifies the target, and waits half a minute for one that is lost. A target that is still a
-    /// member must get that message, to remove its copy before it is probed. A lost one is fenced.
+    /// Terminates the resource agent's `virsh` if the target of the aborted migration is lost. After an abort `virsh`
+    /// notifies the target, and waits half a minute for a lost one.
+    ///
+    /// A target that is still a member must get that message, so that it removes its half of the guest before it is probed.
+    /// A lost target needs no message, because it is fenced.
     private void endWaitForLostTarget(String resource, String domain)
             throws IOException, InterruptedException {
         String members = host.run("crm_node", LIMIT, List.of("crm_node", "--list"));

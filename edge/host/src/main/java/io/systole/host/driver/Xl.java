@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 record Xl(HostSystem host) {
     private static final Duration LIMIT = Duration.ofSeconds(45);
 
+    /// Matches a row of `xl list`: name, id, memory, vCPUs, state flags and processor time.
     private static final Pattern ROW =
             Pattern.compile(
                     "(?m)^(\\S+) +(\\d{1,9}) +(\\d{1,12}) +\\d+ +([-r][-b][-p][-s]\\S[-d]) +(\\d+\\.\\d+)$");
@@ -56,7 +57,8 @@ record Xl(HostSystem host) {
                         Double.parseDouble(columns.group(5)), Long.parseLong(columns.group(3))));
     }
 
-    /// The flags: running, blocked, paused, shut down, the reason for that, dying.
+    /// Decodes the six flags of `xl list`: running, blocked, paused, shut down, the reason of the shutdown, and dying. The
+    /// reason `s` means suspended.
     private static State state(String flags) {
         if (flags.endsWith("----")) return State.RUNNING;
         if (flags.endsWith("p---")) return State.PAUSED;
@@ -81,6 +83,8 @@ record Xl(HostSystem host) {
         return disks;
     }
 
+    /// Returns the counters of the cluster's VMs. Domain-0 and all other guests are summed up as the host's other load.
+    ///
     /// @param resources the cluster's VMs, by domain name
     HypervisorLoad load(Map<String, String> resources) throws IOException {
         String info = run("info");
@@ -116,8 +120,8 @@ record Xl(HostSystem host) {
         return Long.parseLong(line.group(1));
     }
 
-    /// `xl` runs the scripts that release a domain's disks and interfaces. They need more rights than the confined helper has, so
-    /// systemd runs the command.
+    /// Destroys a domain. `xl` runs the scripts that release its disks and interfaces. These need more rights than the
+    /// confined helper has, so systemd runs the command.
     void destroy(int id) throws IOException {
         var command = new ArrayList<String>();
         if (FileErrors.exists(host.root().resolve("run/systemd/system")))

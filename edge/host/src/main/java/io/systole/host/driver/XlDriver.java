@@ -59,10 +59,12 @@ final class XlDriver implements GuestDriver {
 
     @Override
     public List<ListedDomain> list(Map<String, String> resources) throws IOException {
-        // Before and after: a sender that ends or begins meanwhile is seen too.
-        var sent = new HashSet<>(migrations.sentWords());
+        // The `xl` processes that send a domain are read before and after the list, so that one
+        // which ends or begins meanwhile is seen too. Their arguments give a domain by name or by
+        // id.
+        var senderArguments = new HashSet<>(migrations.sentWords());
         List<Xl.Row> rows = xl.list();
-        sent.addAll(migrations.sentWords());
+        senderArguments.addAll(migrations.sentWords());
         return rows.stream()
                 .filter(it -> it.id() != 0)
                 .map(it ->
@@ -75,7 +77,7 @@ final class XlDriver implements GuestDriver {
                                                 Integer.toString(it.id()),
                                                 it.name(),
                                                 XenDomain.guest(it.name()))
-                                        .anyMatch(sent::contains)))
+                                        .anyMatch(senderArguments::contains)))
                 .toList();
     }
 
@@ -164,6 +166,7 @@ final class XlDriver implements GuestDriver {
                 : Optional.empty();
     }
 
+    /// Whether `xendomains` stops only the guests that it starts itself, those in `/etc/xen/auto`.
     private boolean isLimitedToAutostarts() throws IOException {
         for (String name : List.of("etc/default/xendomains", "etc/sysconfig/xendomains")) {
             Path file = host.root().resolve(name);

@@ -24,7 +24,8 @@ final class XlMigrations {
             Pattern.compile("(^|[ /])xl( -\\S+)* (migrate|save|remus) ");
     private static final Pattern TRANSPORT = Pattern.compile(" migrate-receive");
 
-    /// The transport, and the program that feeds it. The first counts more finely, but not if ssh shares a connection.
+    /// Matches the processes whose written bytes show the progress: the transport, and the program that feeds it. The
+    /// transport's count is finer, but is of no use if ssh shares a connection, so the higher count is taken.
     private static final Pattern WRITER = Pattern.compile(" migrate-receive| --save-domain ");
 
     /// More than ssh writes to set up its connection, in bytes.
@@ -33,9 +34,11 @@ final class XlMigrations {
     /// A busy guest's pages are sent again, so no number of bytes means that all is sent.
     private static final double MAX_SHARE = 0.99;
 
-    /// The first sight of a migration that has begun to copy.
+    /// The first observation of a migration that has begun to copy, from which its rate is computed.
     ///
+    /// @param sender the id of the sending process
     /// @param memory the guest's, in bytes
+    /// @param sent the bytes that had been sent by then
     private record Start(String sender, long memory, Instant at, long sent) {}
 
     private final HostSystem host;
@@ -95,8 +98,11 @@ final class XlMigrations {
                 Duration.ZERO);
     }
 
-    /// Kills the transport, after which `xl` resumes the guest. In the final handshake `xl` would not know where the guest is.
-    /// That comes after the guest is suspended, and can't begin while the transport is stopped.
+    /// Aborts a migration by killing its transport, after which `xl` resumes the guest.
+    ///
+    /// That is not safe during the final handshake, because `xl` would not know where the guest is. The handshake comes
+    /// after the guest is suspended, and can't begin while the transport is stopped. So the transport is stopped first, and
+    /// killed only if the guest still runs.
     void abort(String domain) throws IOException {
         List<RootProcess> senders = senders(domain);
         if (senders.isEmpty()) throw new IOException("xl is not sending " + domain);
@@ -118,7 +124,8 @@ final class XlMigrations {
         return new Xl(host).list().stream().filter(it -> it.name().equals(domain)).findFirst();
     }
 
-    /// A wrapper script of `xl` has the same arguments, so there may be several. They end with the domain and the target.
+    /// Returns the processes that send the domain. There may be several, because a wrapper script of `xl` has the same
+    /// arguments. The last two arguments are the domain and the target.
     private List<RootProcess> senders(String domain) throws IOException {
         return host.processes(SENDER).stream()
                 .filter(it ->

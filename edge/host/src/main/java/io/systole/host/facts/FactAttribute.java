@@ -13,7 +13,7 @@ import java.util.Optional;
 /// Writes this host's [HostFact]s into its transient node attribute. Each change aborts the running transition, so only
 /// differences are written.
 final class FactAttribute {
-    /// In bytes. Linux limits an argument to 128 KiB.
+    /// The longest value, in bytes. It is passed to a tool as one argument, which Linux limits to 128 KiB.
     private static final int MAX_LENGTH = 100_000;
 
     /// How long a new value may take to appear in the CIB.
@@ -27,6 +27,9 @@ final class FactAttribute {
         this.tools = tools;
     }
 
+    /// Writes the facts, unless the CIB has them or they have just been written. If the value is too long, the least
+    /// important facts are dropped.
+    ///
     /// @param facts the most important first
     /// @param inCib the value that the CIB has
     void update(List<HostFact> facts, String inCib, Instant now) throws ToolException {
@@ -35,12 +38,12 @@ final class FactAttribute {
             count = count * 9 / 10;
             value = HostFact.format(facts.subList(0, count));
         }
-        boolean isKnown = value.equals(written.orElse(inCib));
-        boolean isOnItsWay = Duration.between(writtenAt, now).abs().compareTo(WRITE_TIMEOUT) < 0;
-        if (isKnown && (value.equals(inCib) || isOnItsWay)) return;
+        boolean isUnchanged = value.equals(written.orElse(inCib));
+        boolean isJustWritten = Duration.between(writtenAt, now).abs().compareTo(WRITE_TIMEOUT) < 0;
+        if (isUnchanged && (value.equals(inCib) || isJustWritten)) return;
         // When a controller dies, the attribute is erased from the CIB but stays in attrd. Setting
         // the same value again would have no effect, so attrd must refresh the CIB.
-        if (isKnown) tools.refreshAttributes();
+        if (isUnchanged) tools.refreshAttributes();
         if (value.isEmpty()) tools.deleteAttribute(HostFact.ATTRIBUTE);
         else tools.setAttribute(HostFact.ATTRIBUTE, value);
         written = Optional.of(value);

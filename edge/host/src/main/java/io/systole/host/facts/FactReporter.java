@@ -34,9 +34,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// A task of `systoled` that publishes [HostFact]s for the scheduler: the VMs that this host can't run (*defects*), its stray
-/// guests, and its backups and block jobs. One thread lists the domains and another checks the VMs' files. So a hung mount blocks only the second, and the report
-/// of a stray guest does not expire.
+/// A task of `systoled` that publishes [HostFact]s for the scheduler: the VMs that this host can't run (*defects*), its
+/// stray guests, and its backups and block jobs.
+///
+/// The facts have three sources. [#update] lists the domains. `PrecheckRunner` checks the VMs' files on another thread, and
+/// calls [#checked]. The task that inspects the running guests calls [#inspected]. So a hung mount does not block the
+/// listing of domains, and the report of a stray guest does not expire.
 public final class FactReporter {
     /// The pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofMillis(500);
@@ -57,9 +60,9 @@ public final class FactReporter {
     private Set<String> triggers = Set.of();
     private Set<String> domains = Set.of();
     private List<HostFact> logged = List.of();
-    private boolean isChecked;
-    private boolean usesDefects;
-    private boolean usesJobs;
+    private boolean hasCheckedFiles;
+    private boolean publishesDefects;
+    private boolean publishesJobs;
     private Optional<String> listFailure = Optional.empty();
 
     public FactReporter(
@@ -82,6 +85,8 @@ public final class FactReporter {
 
     // ---- Files.
 
+    /// Returns whether the VMs' files must be checked now. A true result consumes a pending request, so the caller must run
+    /// the check.
     public synchronized boolean isCheckDue(Snapshot now) {
         noticeTriggers(now);
         return fileSchedule.takeTurn(now.now());
@@ -97,14 +102,14 @@ public final class FactReporter {
             List<DefectFinder.Vm> vms,
             Map<NodeName, List<PrecheckResult>> results) {
         Snapshot now = cluster.get();
-        var former = defects.names();
+        var formerNames = defects.names();
         defects.update(vms, results, domains);
         fileSchedule.polled(before.now(), now.now());
         if (!defects.defects().isEmpty()) fileSchedule.alert(now.now());
-        if (!former.equals(defects.names())) domainSchedule.alert(now.now());
-        isChecked = true;
+        if (!formerNames.equals(defects.names())) domainSchedule.alert(now.now());
+        hasCheckedFiles = true;
         // Under the policy `pacemaker`, publishing defects would only abort transitions.
-        usesDefects = !defects.defects().isEmpty() && before.policy() == Policy.CONTINUITY;
+        publishesDefects = !defects.defects().isEmpty() && before.policy() == Policy.CONTINUITY;
         publish(now);
         return defects.awaitsConfirmation();
     }
@@ -114,7 +119,7 @@ public final class FactReporter {
     /// Lists the domains if a poll is due. Call this periodically while the CIB is up to date.
     public void update() {
         Snapshot before = cluster.get();
-        Optional<Map<Guest, GuestName>> names = namesIfDue(before);
+        Optional<Map<Guest, GuestName>> names = beginPollIfDue(before);
         if (names.isEmpty()) return;
         try {
             listed(before, names.get(), names.get().isEmpty() ? Map.of() : listDomains(before));
@@ -135,12 +140,15 @@ public final class FactReporter {
         return states;
     }
 
-    private synchronized Optional<Map<Guest, GuestName>> namesIfDue(Snapshot now) {
-        if (!isChecked || !CibValues.isOnline(now.document(), host)) return Optional.empty();
+    /// Takes the turn of a poll of the domains if one is due, and returns the domain name of each VM. These names are known
+    /// only after the first check of the files.
+    private synchronized Optional<Map<Guest, GuestName>> beginPollIfDue(Snapshot now) {
+        if (!hasCheckedFiles || !CibValues.isOnline(now.document(), host)) return Optional.empty();
         noticeTriggers(now);
         return Optional.of(defects.names()).filter(_ -> domainSchedule.takeTurn(now.now()));
     }
 
+    /// Requests polls of the files and the domains if the CIB shows a new event, such as an election or a failed operation.
     private void noticeTriggers(Snapshot now) {
         if (now.document() == lastCib || defects.names().isEmpty()) return;
         lastCib = now.document();
@@ -148,8 +156,8 @@ public final class FactReporter {
         if (!triggers.containsAll(present)) {
             fileSchedule.request();
             domainSchedule.request();
-            // A guest that migrates here may at once be hidden from the resource agent, which would
-            // look for another domain name or for none.
+            // The resource agent on this host would miss some guest, because it looks for another
+            // domain name or for none. That guest may be migrating here now, so poll often.
             if (defects.names().values().stream().anyMatch(GuestName::isHidden))
                 domainSchedule.alert(now.now());
         }
@@ -198,17 +206,17 @@ public final class FactReporter {
         if (!jobs.update(findings, at)) return;
         Snapshot now = cluster.get();
         // Under the policy `pacemaker`, publishing jobs would only abort transitions.
-        usesJobs = now.policy() == Policy.CONTINUITY;
+        publishesJobs = now.policy() == Policy.CONTINUITY;
         // Until the first check, the CIB has the facts of the former run of the daemon.
-        if (isChecked) publish(now);
+        if (hasCheckedFiles) publish(now);
     }
 
     // ---- The report.
 
     private void publish(Snapshot now) {
         var facts = new ArrayList<HostFact>(strays.reports());
-        if (usesJobs) facts.addAll(jobs.facts());
-        if (usesDefects) facts.addAll(defects.defects());
+        if (publishesJobs) facts.addAll(jobs.facts());
+        if (publishesDefects) facts.addAll(defects.defects());
         try {
             attribute.update(facts, PublishedFacts.of(now.document(), host), now.now());
             log(facts.stream().filter(it -> !(it instanceof HostFact.Busy)).toList());

@@ -7,7 +7,7 @@ import java.time.Instant;
 /// otherwise every 30 s.
 final class PollSchedule {
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(30);
-    private static final Duration ALERT = Duration.ofSeconds(20);
+    private static final Duration ALERT_DURATION = Duration.ofSeconds(20);
 
     /// The pause is at least this many times as long as the last poll, to spare a slow host.
     private static final int PAUSE_FACTOR = 4;
@@ -16,8 +16,9 @@ final class PollSchedule {
     private Instant alerted = Instant.EPOCH;
     private Instant polled = Instant.EPOCH;
     private boolean isRequested;
-    private Duration took = Duration.ZERO;
+    private Duration lastPollDuration = Duration.ZERO;
 
+    /// @param alertInterval the time between two polls after a call of [#alert]
     PollSchedule(Duration alertInterval) {
         this.alertInterval = alertInterval;
     }
@@ -34,17 +35,17 @@ final class PollSchedule {
     boolean takeTurn(Instant now) {
         // The clock may have been set back.
         Duration since = Duration.between(polled, now).abs();
-        boolean isAlert = Duration.between(alerted, now).abs().compareTo(ALERT) < 0;
+        boolean isAlert = Duration.between(alerted, now).abs().compareTo(ALERT_DURATION) < 0;
         boolean isWanted = isRequested || (isAlert && since.compareTo(alertInterval) >= 0);
         boolean isDue =
                 since.compareTo(IDLE_INTERVAL) >= 0
-                        || (isWanted && since.compareTo(took.multipliedBy(PAUSE_FACTOR)) >= 0);
+                        || (isWanted && since.compareTo(lastPollDuration.multipliedBy(PAUSE_FACTOR)) >= 0);
         if (isDue) isRequested = false;
         return isDue;
     }
 
     void polled(Instant began, Instant ended) {
         polled = ended;
-        took = Duration.between(began, ended);
+        lastPollDuration = Duration.between(began, ended);
     }
 }

@@ -93,6 +93,8 @@ public final class XenDomainMonitor {
         schedule.polled(began, clock.instant(), all);
     }
 
+    /// Lists this host's domains, and publishes their reports if these have changed.
+    ///
     /// @return the current reports of all hosts
     private List<XenDomainReport> poll(NodeName thisHost) throws IOException, ToolException {
         // Read the other hosts' reports before listing the domains. This host's report confirms a
@@ -116,11 +118,11 @@ public final class XenDomainMonitor {
         List<XenDomain> domains = listed.stream().flatMap(it -> it.asXenDomain().stream()).toList();
         if (received.isEmpty() && domains.stream().noneMatch(XenDomain::isUnusual))
             return List.of();
-        List<String> single = new XenResources(after, clock.instant()).names();
+        List<String> uncloned = new XenResources(after, clock.instant()).names();
         var resources = new HashMap<String, String>();
         for (ListedDomain it : listed)
             it.resource()
-                    .filter(single::contains)
+                    .filter(uncloned::contains)
                     .ifPresent(vm -> resources.put(XenDomain.guest(it.name()), vm));
         // A domain first seen during a migration is part of that migration, not a leftover.
         return XenDomainFilter.of(thisHost, received, domains, resources, run).stream()
@@ -131,6 +133,8 @@ public final class XenDomainMonitor {
                 .toList();
     }
 
+    /// Removes the domain if it is a leftover that may be destroyed, and otherwise describes its problem.
+    ///
     /// @return the lines to log
     private List<String> handle(XenDomainReport own, List<XenDomainReport> all) {
         var cluster = new XenResources(document.get(), clock.instant());

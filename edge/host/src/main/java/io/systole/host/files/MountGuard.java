@@ -58,7 +58,8 @@ public final class MountGuard {
 
     /// @param root the directory that holds `proc`
     public MountGuard(Path root) {
-        // A client may answer a plain `stat` from its cache.
+        // The probe asks about the file system, because a client may answer a plain `stat` from
+        // its cache.
         this(root, List.of("stat", "--file-system", "--"), LIMIT);
     }
 
@@ -136,7 +137,7 @@ public final class MountGuard {
         return System.nanoTime() - nanos < time.toNanos();
     }
 
-    /// Whether one mount answers. While it hangs, it is probed in the background, and nobody waits for it.
+    /// Tracks whether one mount answers. While it hangs, it is probed in the background, and accesses fail at once.
     private final class Health {
         private final Mount mount;
         private volatile boolean hangs;
@@ -155,6 +156,8 @@ public final class MountGuard {
             return !hangs;
         }
 
+        /// Marks the mount as hung, and begins to probe it in the background.
+        ///
         /// @param access must end before the mount counts as answering again
         synchronized void markHung(Future<?> access) {
             if (hangs) return;
@@ -162,7 +165,8 @@ public final class MountGuard {
             threads.execute(() -> awaitAnswer(access));
         }
 
-        /// The pauses leave the mount free to be unmounted.
+        /// Waits until the mount answers again or is gone. The pauses between the probes leave the mount free to be
+        /// unmounted.
         private void awaitAnswer(Future<?> access) {
             try {
                 while (table().contains(mount)) {
@@ -175,7 +179,8 @@ public final class MountGuard {
             hangs = false;
         }
 
-        /// An error is an answer too. Some cluster file systems don't let a waiting process be killed.
+        /// Returns whether the probe command ends in time; an error is an answer too. No probe is started while the former
+        /// one is alive, because some cluster file systems don't let a waiting process be killed.
         private boolean probe() throws IOException, InterruptedException {
             if (probe != null && probe.isAlive()) return false;
             var command = new ArrayList<>(probeCommand);
@@ -187,6 +192,8 @@ public final class MountGuard {
                             .start();
             probe = started;
             try {
+                // A probe that only lacks processor time, on an overloaded host, gets further
+                // rounds.
                 for (int round = 1;
                         !started.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
                         round++)

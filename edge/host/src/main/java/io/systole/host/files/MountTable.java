@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /// The mounts of this host at one moment. It finds the mount of a path without touching a mount that may hang. Thread-safe.
 public final class MountTable {
-    /// Linux's limit.
+    /// The most symbolic links that are followed in one path, as in Linux.
     private static final int MAX_LINKS = 40;
 
     /// @param source such as `nas:/vms`
@@ -53,7 +53,7 @@ public final class MountTable {
 
     /// Returns the mount that holds a path, which need not exist.
     public Optional<Mount> of(Path path) {
-        return above(resolve(path));
+        return innermostMount(resolve(path));
     }
 
     /// Resolves the links in a path, up to the first mount that may hang.
@@ -61,7 +61,7 @@ public final class MountTable {
         return resolved.computeIfAbsent(path, this::followLinks);
     }
 
-    private Optional<Mount> above(Path path) {
+    private Optional<Mount> innermostMount(Path path) {
         for (Path parent = path; parent != null; parent = parent.getParent())
             if (mounts.containsKey(parent)) return Optional.of(mounts.get(parent));
         return Optional.empty();
@@ -73,7 +73,7 @@ public final class MountTable {
         Path current = Path.of("/");
         for (int links = 0; !names.isEmpty(); ) {
             current = current.resolve(names.remove()).normalize();
-            if (links == MAX_LINKS || above(current).filter(Mount::mayHang).isPresent()) continue;
+            if (links == MAX_LINKS || innermostMount(current).filter(Mount::mayHang).isPresent()) continue;
             Optional<Path> target = linkTarget(current);
             if (target.isEmpty()) continue;
             links++;
@@ -86,7 +86,7 @@ public final class MountTable {
         return current;
     }
 
-    /// An error is left to the access that follows, which meets it too.
+    /// Returns the target if the path is a link. An error is ignored here, because the access that follows meets it too.
     private static Optional<Path> linkTarget(Path path) {
         try {
             return Files.isSymbolicLink(path)

@@ -44,7 +44,7 @@ final class ConfiguredVms {
         return Optional.ofNullable(vms.get(resource)).filter(it -> file(it).startsWith("/"));
     }
 
-    /// Leaves out what [#find(String)] would not find.
+    /// Returns the VMs of these names, without those that [#find(String)] does not find.
     List<Guest> find(Collection<String> resources) {
         return resources.stream().flatMap(it -> find(it).stream()).toList();
     }
@@ -69,6 +69,8 @@ final class ConfiguredVms {
         return nodes;
     }
 
+    /// Returns the cluster's host of this name. The name must be a plain host name, because it becomes an argument of
+    /// commands.
     private NodeName node(String name) throws IOException {
         return hosts.stream()
                 .filter(it -> it.isSame(name) && name.matches("\\w[\\w.-]*"))

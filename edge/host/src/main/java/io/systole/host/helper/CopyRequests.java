@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The part of the root helper that answers the requests about copies of definitions, through a [CopyExchange].
+/// [HelperRequest] describes each request and its answer. A line that begins with `* ` is a message, and no report.
 ///
 /// @param hosts given this host's name, returns its access to all hosts
 record CopyRequests(
@@ -43,7 +44,8 @@ record CopyRequests(
         var lines = new ArrayList<String>();
         exchange.fetch(versions, cluster.nodes(request.hosts()))
                 .forEach(it -> lines.add("* " + it));
-        // A VM may start here as soon as its definition is reported as current.
+        // Install libvirt's hook first: a VM may start here as soon as its definition is reported
+        // as current.
         hookDemand.update(cluster);
         lines.addAll(reports(exchange, versions));
         return lines;

@@ -33,6 +33,7 @@ final class GuestInspector {
     private final LocalDefinitions definitions;
     private final StateSaver saver;
     private final ComparisonCache comparisons = new ComparisonCache();
+    /// The VMs whose guests could not be read in the last inspection.
     private Set<String> unreadable = Set.of();
 
     GuestInspector(GuestDrivers drivers, LocalDefinitions definitions, StateSaver saver) {
@@ -41,6 +42,8 @@ final class GuestInspector {
         this.saver = saver;
     }
 
+    /// Inspects those of the VMs that run here, and begins the saves that are due.
+    ///
     /// @return the lines of [GuestReportFormat] and [PrecheckFormat]
     List<String> inspect(List<Guest> guests) throws IOException {
         // The prechecks report a definition that is missing or invalid.
@@ -62,7 +65,8 @@ final class GuestInspector {
                 String error = inspection.unreadable().get(vm.domain());
                 if (error == null) continue;
                 unreadable.add(vm.resource());
-                // The first time, the domain may just be starting or ending.
+                // Only the second error in a row is reported: at the first, the domain may just be
+                // starting or ending.
                 if (unreadableBefore.contains(vm.resource()))
                     lines.add(
                             PrecheckFormat.format(

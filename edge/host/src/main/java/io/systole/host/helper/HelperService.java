@@ -57,6 +57,7 @@ public final class HelperService implements RootHelper {
     /// How long a request without a token may use the cached configuration after a request with a token has confirmed it.
     private static final Duration RECENT = Duration.ofSeconds(5);
 
+    /// Control characters are replaced in an answer, so that no text can break its division into lines.
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
     private final Programs programs;
@@ -121,6 +122,8 @@ public final class HelperService implements RootHelper {
         }
     }
 
+    /// Answers a request. A request about files is refused while another of its kind runs, so that threads don't pile up on
+    /// a hung mount.
     private List<String> answerOnceAtATime(HelperRequest request)
             throws IOException, ToolException {
         ConfiguredVms cluster =
@@ -182,7 +185,7 @@ public final class HelperService implements RootHelper {
         };
     }
 
-    /// Refuses a VM whose domain name would be a guess.
+    /// Finds a VM's driver and domain. It fails without the VM's definition, because the domain name would then be a guess.
     private LocalVm vm(String resource, ConfiguredVms cluster) throws IOException {
         Hypervisor.Guest guest = cluster.vm(resource);
         Optional<LocalDefinitions.Entry> copy = definitions.recent(guest);
@@ -191,10 +194,13 @@ public final class HelperService implements RootHelper {
         return drivers.find(guest, copy);
     }
 
-    private synchronized ConfiguredVms cluster(Optional<String> current) throws ToolException {
+    /// Returns the cluster's configuration, and reads it again if the cached one may be outdated.
+    ///
+    /// @param requestToken the caller's hash of the configuration (`ConfigurationToken`), if the request has one
+    private synchronized ConfiguredVms cluster(Optional<String> requestToken) throws ToolException {
         Instant now = Instant.now();
         boolean isValid =
-                current.map(token::equals)
+                requestToken.map(token::equals)
                         .orElseGet(
                                 () -> Duration.between(confirmed, now).abs().compareTo(RECENT) < 0);
         if (configured == null || !isValid) {
@@ -204,9 +210,9 @@ public final class HelperService implements RootHelper {
                             tools.withoutStatus(),
                             configured == null ? new NodeName(tools.thisNode()) : configured.host,
                             now);
-            token = current.orElse("");
+            token = requestToken.orElse("");
         }
-        if (current.isPresent()) confirmed = now;
+        if (requestToken.isPresent()) confirmed = now;
         return configured;
     }
 

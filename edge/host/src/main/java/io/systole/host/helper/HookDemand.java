@@ -21,19 +21,19 @@ import java.util.Optional;
 ///
 /// @param root the directory that holds `etc` and `run`
 record HookDemand(LibvirtHook hook, LocalDefinitions definitions, Path root) {
-    /// A definition that can't be read now may need the hook, which then stays as it is.
+    /// Installs or removes the hook. It is not removed while any definition can't be read, because that VM may need it.
     void update(ConfiguredVms cluster) throws IOException {
-        boolean isCertain = true;
+        boolean areAllReadable = true;
         for (Guest vm : cluster.all()) {
             if (!vm.kind().needs(GuestCapability.KEPT_STATE)) continue;
             Optional<Definition> definition = readable(vm);
-            isCertain &= definition.isPresent();
+            areAllReadable &= definition.isPresent();
             if (definition.flatMap(Definition::stateCopy).isPresent()) {
                 hook.require();
                 return;
             }
         }
-        if (isCertain && hook.isInstalled() && !hasFormerVm()) hook.withdraw();
+        if (areAllReadable && hook.isInstalled() && !hasFormerVm()) hook.withdraw();
     }
 
     private Optional<Definition> readable(Guest vm) {

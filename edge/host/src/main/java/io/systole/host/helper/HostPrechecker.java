@@ -65,6 +65,8 @@ final class HostPrechecker {
         this.storage = cluster.storage.on(files::locate);
     }
 
+    /// Checks the host as a whole, and each VM. A VM whose files can't be read is reported as unchecked.
+    ///
     /// @param running the VMs that run on this host
     List<PrecheckResult> check(List<Guest> vms, Set<String> running) throws IOException {
         var results = new ArrayList<PrecheckResult>();
@@ -117,17 +119,21 @@ final class HostPrechecker {
         LocalVm local = drivers.find(vm, copy);
         String domain = local.domain();
         var results = new ArrayList<>(copy.get().check().run(vm, files));
-        GuestDriver.DomainFiles kept = local.driver().files(domain);
-        Optional<Path> own =
-                kept.ownDefinition()
+        GuestDriver.DomainFiles hypervisorFiles = local.driver().files(domain);
+        // If libvirt has its own definition of a VM that runs elsewhere, a backup tool on this host
+        // takes the guest for shut off. The file does not count if the cluster uses it as the
+        // definition.
+        Optional<Path> libvirtDefinition =
+                hypervisorFiles.ownDefinition()
                         .filter(it -> !vm.definition().equals(Optional.of(it.toString())));
-        if (!isRunning && own.isPresent() && FileErrors.exists(own.get()))
+        if (!isRunning && libvirtDefinition.isPresent() && FileErrors.exists(libvirtDefinition.get()))
             results.add(new Found(id, Kind.OWN_DEFINITION, ""));
         Path autostart = autostarts.getOrDefault(local.driver(), Map.of()).get(domain);
         if (autostart != null) results.add(new PrecheckResult.Autostarts(id, autostart.toString()));
-        if (files.exists(kept.savedImage().toString()))
+        if (files.exists(hypervisorFiles.savedImage().toString()))
             results.add(new Found(id, Kind.SAVED_IMAGE, domain));
-        Optional<Path> snapshots = kept.snapshots().filter(_ -> isRunning);
+        // libvirt refuses to migrate a guest of which it has snapshots.
+        Optional<Path> snapshots = hypervisorFiles.snapshots().filter(_ -> isRunning);
         if (snapshots.isPresent()
                 && files.access(snapshots.get(), () -> !FileErrors.list(snapshots.get()).isEmpty()))
             results.add(new Found(id, Kind.SNAPSHOTS, domain));

@@ -60,16 +60,18 @@ final class LocalFiles implements HostFiles {
 
     @Override
     public Bridge bridge(String name) {
-        return bridges.computeIfAbsent(name, this::examine);
+        return bridges.computeIfAbsent(name, this::examineBridge);
     }
 
-    private Bridge examine(String name) {
+    private Bridge examineBridge(String name) {
         if (!name.matches("\\w[\\w.-]*")) return Bridge.UNKNOWN;
         Path device = root.resolve("sys/class/net").resolve(name);
         if (Files.notExists(device)) return Bridge.MISSING;
         // A bridge of Open vSwitch carries traffic even while its own interface is down.
         if (!Files.isDirectory(device.resolve("brif"))) return Bridge.READY;
         try (var ports = Files.list(device.resolve("brif"))) {
+            // The lowest flag is IFF_UP. A bridge also counts as down if all its ports belong to
+            // guests.
             boolean isUp =
                     (Long.decode(Files.readString(device.resolve("flags")).strip()) & 1) != 0;
             return isUp
@@ -95,7 +97,8 @@ final class LocalFiles implements HostFiles {
                 });
     }
 
-    /// A path on a hung mount is taken as it is written, because each VM's files are compared with all mount points.
+    /// Locates a path. One on a hung mount is assumed to exist, and is resolved only up to that mount. Failing instead
+    /// would affect every VM, because each VM's files are compared with all mount points.
     private PathLocation find(Path path) throws IOException {
         try {
             return mounts.access(path, () -> resolve(path));
@@ -122,6 +125,7 @@ final class LocalFiles implements HostFiles {
         return table.of(path).map(MountTable.Mount::type).orElse("");
     }
 
+    /// Returns the aliases of a block device. All aliases are read at the first call.
     private List<String> otherNames(Path device) throws IOException {
         if (devices.isEmpty())
             for (String directory : DEVICE_NAMES) {

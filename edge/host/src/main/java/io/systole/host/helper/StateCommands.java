@@ -53,7 +53,8 @@ public final class StateCommands {
 
     /// Saves the files after a stop.
     ///
-    /// @param late gets a message if that takes too long for the stop, which must then go on. The save continues
+    /// @param late gets a warning if the save takes longer than [#STOP_WAIT]. The stop must then go on, while the save
+    ///     continues
     public void release(Definition domain, Consumer<String> late) throws IOException {
         if (domain.stateCopy().isEmpty()) return;
         String message =
@@ -87,6 +88,8 @@ public final class StateCommands {
         String error = answer.unreadable().get(definition.name());
         if (error != null) throw new IOException(error);
         RunningDomain guest = answer.running().get(definition.name());
+        // Unless the guest runs here, another host may have newer state, so only newer files are
+        // saved.
         if (guest == null || guest.isInTransit()) {
             keeper.adopt(definition, copy, false);
             return;
@@ -100,6 +103,8 @@ public final class StateCommands {
         keeper.reset(definition, copy(definition), name);
     }
 
+    /// Checks that state copies can be kept in a directory.
+    ///
     /// @return the owner of the files that root creates there
     public String tryDirectory(Path directory) throws IOException {
         return keeper.tryDirectory(directory);

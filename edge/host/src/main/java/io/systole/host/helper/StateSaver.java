@@ -27,8 +27,12 @@ final class StateSaver {
     /// mtime.
     private static final Duration SAVE_AGAIN = Duration.ofSeconds(30);
 
+    /// A save that has met a problem is repeated after this time.
     private static final Duration RETRY = Duration.ofSeconds(5);
 
+    /// A save that is running or has ended. Its result is the problem that it has met, if any.
+    ///
+    /// @param stamps of the local files when the save began
     /// @param former the result of the save before, which counts until this one has ended
     private record Save(
             StateCopy copy,
@@ -95,6 +99,8 @@ final class StateSaver {
         try {
             if (!keeper.saveRunning(guest, copy))
                 return Optional.of(new Found(vm, Kind.STATE_NOT_RESTORED, ""));
+            // The hook finds the state copy in the guest's own XML, so that must match the
+            // definition.
             if (!guest.stateCopy().equals(definition.stateCopy()))
                 guests.note(definition.hypervisor(), guest.name(), copy);
             return Optional.empty();

@@ -48,7 +48,7 @@ public final class LoadReporter {
         this.status = status;
     }
 
-    /// If this fails, the report ages, and the load counts as unknown.
+    /// Measures and publishes the load. If this fails, the former report ages, and the load then counts as unknown.
     public void update(Snapshot cluster) {
         try {
             var load =

@@ -20,6 +20,7 @@ final class LoadSampler {
 
     private final Path proc;
     private ProcessTimes processes = ProcessTimes.NONE;
+    /// The processor time, summed over all samples, of the processes other than the cluster's guests and this daemon.
     private long otherTicks;
 
     LoadSampler(Path proc) {
@@ -31,6 +32,7 @@ final class LoadSampler {
         load.vms().forEach(it -> vms.put(it.resource(), it.counter()));
         long total = memory("MemTotal");
         long used = total - memory("MemAvailable");
+        // Under Xen the figures come from the hypervisor, because /proc shows only Domain-0.
         if (load.machine().orElse(null)
                 instanceof HypervisorLoad.Machine(var capacity, var other, var lacksOwnMemory))
             return new LoadMeter.Sample(

@@ -25,6 +25,8 @@ final class AgentErrors {
                 Pattern.compile(
                         "(?m)executing - rsc:%1$s action:migrate_to |\\s%1$s_migrate_to_0\\[\\d+] error output \\[ (.*) ]$"
                                 .formatted(Pattern.quote(resource)));
+        // The pattern matches the beginning of a `migrate_to`, or a line of its error output. Each
+        // beginning discards the lines of the attempt before.
         var lines = new ArrayList<String>();
         for (MatchResult it : entry.matcher(tail(log)).results().toList())
             if (it.group(1) == null) lines.clear();

@@ -35,6 +35,8 @@ public final class LocalHypervisor implements Hypervisor {
         this.log = log;
     }
 
+    /// Returns the state of the guest's migration. A query that exceeds its timeout keeps running, and a later call takes
+    /// its result instead of starting another query.
     @Override
     public Job job(Guest guest) {
         if (!guest.kind().has(GuestCapability.PROGRESS)) return new Idle();
@@ -81,7 +83,7 @@ public final class LocalHypervisor implements Hypervisor {
         }
     }
 
-    /// If the pause can't be had, `systole history` shows none.
+    /// Returns empty if the query fails. `systole history` then shows no pause.
     @Override
     public Optional<Duration> lastPause(Guest guest) {
         try {

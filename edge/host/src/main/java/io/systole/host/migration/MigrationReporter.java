@@ -37,7 +37,7 @@ public final class MigrationReporter {
             Consumer<String> log) {
         this.tools = tools;
         this.status = status;
-        this.supervisor = new MigrationSupervisor(thisHost, hypervisor, this::publish, log);
+        this.supervisor = new MigrationSupervisor(thisHost, hypervisor, this::publishReports, log);
     }
 
     /// Call this every second while the CIB is up to date.
@@ -63,7 +63,9 @@ public final class MigrationReporter {
         }
     }
 
-    private boolean publish(String reports) {
+    /// Writes the supervisor's [MigrationReport]s into the CIB, where the scheduler sees them, and returns whether that has
+    /// worked.
+    private boolean publishReports(String reports) {
         try {
             tools.setAttribute(MigrationReport.ATTRIBUTE, reports);
             return true;

@@ -49,9 +49,13 @@ record HelperPrechecks(RootHelper helper) {
                 .toList();
     }
 
+    /// Tests the connections to the targets, and returns a result for each guest and each target that was not reached.
+    ///
+    /// @param alike one group of [#byConnection]. The test for its first guest counts for all
     List<PrecheckResult> connections(List<Guest> alike, List<NodeName> targets) {
         if (targets.isEmpty()) return List.of();
         List<String> hosts = targets.stream().map(NodeName::value).toList();
+        // Each answer has three fields: the outcome, the host and the reason.
         var answers = new HashMap<String, String[]>();
         String failure = "the root helper does not answer";
         try {
@@ -81,7 +85,8 @@ record HelperPrechecks(RootHelper helper) {
         return List.copyOf(results);
     }
 
-    /// The helper is asked even without guests, because it also removes libvirt's hook after the last VM.
+    /// Checks the guests' files. The helper is asked even without guests, because it also removes libvirt's hook after the
+    /// last VM.
     ///
     /// @param token   identifies the configuration that names the guests
     /// @param running the VMs that run on this host

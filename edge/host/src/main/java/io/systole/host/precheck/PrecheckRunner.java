@@ -97,7 +97,7 @@ public final class PrecheckRunner {
 
     private Subjects subjects = new Subjects(List.of(), List.of(), List.of(), List.of(), Set.of());
     private List<DefectFinder.Vm> vms = List.of();
-    private Subjects reported = subjects;
+    private Subjects reportedSubjects = subjects;
     private List<PrecheckResult> reportedFiles = List.of();
     private List<PrecheckResult> reportedFindings = List.of();
     private @Nullable Element subjectsCib;
@@ -149,16 +149,20 @@ public final class PrecheckRunner {
         }
     }
 
+    /// Publishes a new report if it is requested, if the last one is old, or if the findings, the VMs, the hosts or the
+    /// results for the files have changed.
+    ///
+    /// @param request the highest number with which any host has requested new prechecks
     private void update(Snapshot now, long request) throws ToolException, IOException {
         Duration interval = hasHelperFailed ? AFTER_A_CHANGE : INTERVAL;
-        boolean isDue =
+        boolean isReportDue =
                 published
                                 .filter(it ->
                                         it.request() == request && isWithin(interval, it.at(), now))
                                 .isEmpty()
                         || !further.latest().equals(reportedFindings);
         boolean areFilesDue = facts.isCheckDue(now);
-        if (!isDue && !areFilesDue) return;
+        if (!isReportDue && !areFilesDue) return;
         if (now.document() != subjectsCib || !isWithin(INTERVAL, subjectsAt, now)) {
             vms = DefectFinder.Vm.all(now, host);
             subjects = subjects(now);
@@ -167,19 +171,19 @@ public final class PrecheckRunner {
         }
         boolean isRecent =
                 published.filter(it -> isWithin(AFTER_A_CHANGE, it.at(), now)).isPresent();
-        if (isDue || (!isRecent && !subjects.equals(reported))) check(now, request);
+        if (isReportDue || (!isRecent && !subjects.equals(reportedSubjects))) checkAndPublish(now, request);
         else {
-            List<PrecheckResult> files = files(now);
-            if (subjects.equals(reported) && !files.equals(reportedFiles)) check(now, request);
+            List<PrecheckResult> files = checkFilesAndUpdateFacts(now);
+            if (subjects.equals(reportedSubjects) && !files.equals(reportedFiles)) checkAndPublish(now, request);
         }
     }
 
-    private void check(Snapshot now, long request) throws ToolException, IOException {
+    private void checkAndPublish(Snapshot now, long request) throws ToolException, IOException {
         var tests = testConnections();
         further.refresh();
         reportedFindings = further.latest();
-        List<PrecheckResult> files = files(now);
-        reported = subjects;
+        List<PrecheckResult> files = checkFilesAndUpdateFacts(now);
+        reportedSubjects = subjects;
         reportedFiles = files;
         tests.copy()
                 .completeOnTimeout(List.of(), CONNECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS)
@@ -190,6 +194,7 @@ public final class PrecheckRunner {
         if (!hasHelperFailed) status.succeeded();
     }
 
+    /// Publishes a report, and returns it as the other hosts will read it: a long one is truncated.
     private PrecheckReport publish(
             Snapshot now, long request, List<PrecheckResult> files, List<PrecheckResult> tested)
             throws ToolException, IOException {
@@ -198,6 +203,7 @@ public final class PrecheckRunner {
         results.addAll(reportedFindings);
         var report = new PrecheckReport(now.now(), request, boot(), results);
         tools.publish(PrecheckReport.TYPE, report);
+        // The first report withdraws the signal that the former run of the daemon has ended.
         if (published.isEmpty() && tools.reports(HostSignals.ENDED).containsKey(host))
             tools.withdraw(HostSignals.ENDED);
         published = Optional.of(report);
@@ -274,16 +280,18 @@ public final class PrecheckRunner {
 
     /// Checks the files. The host facts are published first, so that the scheduler has them before a command that has requested
     /// the prechecks sees the report.
-    private List<PrecheckResult> files(Snapshot now) throws ToolException {
+    private List<PrecheckResult> checkFilesAndUpdateFacts(Snapshot now) throws ToolException {
         var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
         if (!vms.isEmpty())
             tools.reports(PrecheckReport.TYPE)
                     .forEach((other, it) -> results.put(other, it.results()));
         results.put(host, checkFiles(now));
+        // A new defect counts only when two checks in a row have found it.
         if (facts.checked(now, vms, results)) {
             results.put(host, checkFiles(now));
             facts.checked(cluster.get(), vms, results);
         }
+        // Also report the running VMs whose definitions Systole could manage, but does not.
         var notes = DefinitionNotes.all(now.document());
         var own = new ArrayList<>(results.getOrDefault(host, List.of()));
 
@@ -310,7 +318,8 @@ public final class PrecheckRunner {
             for (Guest guest : ready)
                 results.add(PrecheckResult.Unchecked.of(guest.resource(), Reason.FILES, cause));
         }
-        // The storage may have been stopped meanwhile.
+        // A file may be missing only because the cluster has stopped its storage during the check.
+        // Such a VM counts as not checked.
         Snapshot after = cluster.get();
         if (after.document() != before.document()
                 && results.stream().anyMatch(PrecheckResult.Lacks.class::isInstance))

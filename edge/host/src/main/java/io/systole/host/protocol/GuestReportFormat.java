@@ -40,7 +40,8 @@ public final class GuestReportFormat {
         return lines;
     }
 
-    /// Skips other lines.
+    /// Parses the reports, and skips all other lines. It reads backwards, so that a guest's changes are complete when its
+    /// own line is reached.
     public static List<GuestReport> parse(List<String> lines) {
         var reports = new ArrayList<GuestReport>();
         var changes = new ArrayList<DeviceChange>();

@@ -24,7 +24,8 @@ public final class SshHosts implements DomainHosts {
     private static final int CONNECT_SECONDS = 10;
     private static final int BASE_SECONDS = 60;
 
-    /// A trial of the hook starts a domain, and has limits of its own, which must end it first.
+    /// The extra time for a trial of libvirt's hook. The trial starts a domain, and its own time limits must expire before
+    /// ours.
     private static final int TRIAL_SECONDS = 120;
 
     private final Function<NodeName, List<String>> shell;
@@ -34,6 +35,8 @@ public final class SshHosts implements DomainHosts {
         this.shell = shell;
     }
 
+    /// Returns access to the hosts with a new connection for each call.
+    ///
     /// @param here this host, which needs no ssh
     public static SshHosts from(Optional<NodeName> here) {
         return new SshHosts(host -> shell(here, host, List.of()));
@@ -88,7 +91,8 @@ public final class SshHosts implements DomainHosts {
 
     /// Returns the script and the calls as one compound command, so that the shell runs nothing if the input is truncated.
     static String input(List<Call> calls, int seconds) throws IOException {
-        // Ending ssh would not end the shell on the other host, which may wait in a hung mount.
+        // The script has a time limit of its own, because ending ssh would not end the shell on the
+        // other host, which may wait in a hung mount.
         var text = new StringBuilder("{\ntimeout -k 5 %d sh <<'SCRIPT'\n".formatted(seconds));
         try (InputStream script = SshHosts.class.getResourceAsStream("host.sh")) {
             text.append(new String(Objects.requireNonNull(script).readAllBytes(), UTF_8));
@@ -113,6 +117,7 @@ public final class SshHosts implements DomainHosts {
         return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
 
+    /// Parses the fields of a line `reply:EXIT-CODE:TEXT`. In `host.sh`, the exit code 3 means that the subject is absent.
     private static Reply reply(String[] fields) {
         Outcome outcome =
                 switch (fields[1]) {

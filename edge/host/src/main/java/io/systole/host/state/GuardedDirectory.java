@@ -42,6 +42,7 @@ final class GuardedDirectory implements Closeable {
 
     private static final int MAX_TEXT = 1 << 16;
     private static final int MAX_LINKS = 40;
+    /// How often [#copy] tries to read a file that keeps changing.
     private static final int READINGS = 5;
 
     @FunctionalInterface
@@ -66,13 +67,14 @@ final class GuardedDirectory implements Closeable {
         var directory =
                 new GuardedDirectory(
                         path, (SecureDirectoryStream<Path>) Files.newDirectoryStream(path));
+        // The name may have been replaced by a link between the check and the opening.
         if (directory.attributes().fileKey().equals(named.fileKey())) return directory;
         directory.close();
         throw new IOException(path + " has just been replaced");
     }
 
-    /// Returns whether there is an entry of any kind. An NFS client remembers for up to a minute that a name was missing, unless the
-    /// directory above it is opened.
+    /// Returns whether there is an entry of any kind. Before it answers no, it opens the parent directory and looks again:
+    /// otherwise an NFS client remembers for up to a minute that a name was missing.
     @SuppressWarnings("StreamResourceLeak") // It is closed at once.
     static boolean exists(Path path) throws IOException {
         if (FileErrors.exists(path, NOFOLLOW_LINKS)) return true;
@@ -138,7 +140,7 @@ final class GuardedDirectory implements Closeable {
         requireDirectory(path(name), entry.get());
         return Optional.of(
                 new GuardedDirectory(
-                        path(name), on(name, it -> handle.newDirectoryStream(it, NOFOLLOW_LINKS))));
+                        path(name), onEntry(name, it -> handle.newDirectoryStream(it, NOFOLLOW_LINKS))));
     }
 
     void createDirectory(String name, String mode) throws IOException {
@@ -166,7 +168,7 @@ final class GuardedDirectory implements Closeable {
     /// Returns the attributes of an entry of any kind.
     Optional<PosixFileAttributes> entry(String name) throws IOException {
         try {
-            return Optional.of(on(name, it -> view(it).readAttributes()));
+            return Optional.of(onEntry(name, it -> view(it).readAttributes()));
         } catch (NoSuchFileException absent) {
             return Optional.empty();
         }
@@ -197,10 +199,12 @@ final class GuardedDirectory implements Closeable {
     private FileChannel openFile(String name) throws IOException {
         // Opening a FIFO would block.
         if (file(name).isEmpty()) throw new NoSuchFileException(path(name).toString());
-        return on(
+        return onEntry(
                 name, it -> (FileChannel) handle.newByteChannel(it, Set.of(READ, NOFOLLOW_LINKS)));
     }
 
+    /// Writes a file's content to the stream.
+    ///
     /// @return the checksum
     private String transfer(String name, OutputStream target) throws IOException {
         var checked = new DigestOutputStream(target, sha256());
@@ -279,7 +283,7 @@ final class GuardedDirectory implements Closeable {
 
     /// Deletes an entry that is no directory, if it exists.
     void delete(String name) throws IOException {
-        if (entry(name).isPresent()) on(name, this::deleteFile);
+        if (entry(name).isPresent()) onEntry(name, this::deleteFile);
     }
 
     /// Deletes this directory unless it has entries.
@@ -295,8 +299,9 @@ final class GuardedDirectory implements Closeable {
         return name;
     }
 
+    /// Renames an entry, and syncs the directory so that the new name survives a crash.
     private void move(String name, String newName) throws IOException {
-        on(
+        onEntry(
                 newName,
                 target -> {
                     handle.move(Path.of(name), handle, target);
@@ -312,7 +317,7 @@ final class GuardedDirectory implements Closeable {
     }
 
     /// Applies an operation to an entry, and puts the whole path into its errors.
-    private <T> T on(String name, Operation<T> operation) throws IOException {
+    private <T> T onEntry(String name, Operation<T> operation) throws IOException {
         String file = path(name).toString();
         try {
             return operation.apply(Path.of(name));
@@ -341,7 +346,7 @@ final class GuardedDirectory implements Closeable {
         private NewFile() throws IOException {
             var mode = PosixFilePermissions.fromString("rw-------");
             channel =
-                    on(
+                    onEntry(
                             "",
                             _ ->
                                     (FileChannel)

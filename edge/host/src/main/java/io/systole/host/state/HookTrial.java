@@ -19,10 +19,11 @@ public final class HookTrial {
     private static final String NAME = "systole-hook-trial";
     private static final Duration LIMIT = Duration.ofSeconds(45);
 
-    /// libvirt reloads its hooks in the background.
+    /// How often the domain is started. libvirt reloads its hooks in the background, so it may ignore a new hook at first.
     private static final int ATTEMPTS = 4;
 
-    /// How the hook's messages begin. libvirt's own are in the host's language.
+    /// The beginnings of the hook's own error messages. libvirt's messages can't be matched, because they are in the host's
+    /// language.
     private static final String TIMEOUT = "Systole's helper has not handled";
 
     private static final String HELPER_ERROR = "Systole's helper says:";
@@ -52,6 +53,7 @@ public final class HookTrial {
 
     private final Programs programs;
     private final Path definition;
+    /// The file that [#notice] writes, as proof that the hook has reached the root helper.
     private final Path reached;
 
     /// @param root the directory that holds `run`
@@ -76,6 +78,8 @@ public final class HookTrial {
         if (answer.exitCode() != 0) throw new IOException("virsh: " + lastError(answer));
     }
 
+    /// Starts the trial's domain, and finds out how far the hook has got.
+    ///
     /// @throws IOException if the result stays unknown
     Result run() throws IOException {
         HelperDirectories.write(definition, DOMAIN);
@@ -98,6 +102,7 @@ public final class HookTrial {
                 throw new IOException("the trial of the hook took too long");
             if (answer.errors().contains(HELPER_ERROR))
                 return new Result.HelperFailed(errorsAfter(HELPER_ERROR, answer));
+            // libvirt's error quotes the hook's command line, which ends with `begin -`.
             if (answer.errors().contains(StateCopy.HOOK))
                 return new Result.Refused(errorsAfter(" begin -)", answer));
             // If QEMU fails after that, the hook is not the cause.

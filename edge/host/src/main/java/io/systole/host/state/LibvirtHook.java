@@ -34,8 +34,11 @@ public final class LibvirtHook {
     private final Path script;
     private final HelperDirectories notes;
     private final HookTrial trial;
+    /// The marker file of the last trial that has passed.
     private final Path passed;
+    /// The marker file that keeps the hook for [#RESERVATION].
     private final Path reserved;
+    /// The file with libvirt's refusal of the hook. It outlasts a reboot.
     private final Path refusal;
     private volatile String lastFailure = "it is not installed yet";
     private volatile Optional<String> helperFailure = Optional.empty();
@@ -67,7 +70,7 @@ public final class LibvirtHook {
                 : refusal().or(() -> Optional.of("libvirt has no hook: " + lastFailure));
     }
 
-    /// libvirt skips a file that is not executable.
+    /// Returns whether the hook exists and is executable. libvirt skips a file that is not.
     public boolean isInstalled() throws IOException {
         return FileErrors.exists(hook) && Files.isExecutable(hook);
     }
@@ -112,6 +115,7 @@ public final class LibvirtHook {
         if (!isInstalled && refusal().isPresent()) return;
         if (isWithin(RETRY, lastAttempt)) return;
         lastAttempt = Instant.now();
+        // An installed hook keeps serving the guests, so the caller need not wait for its trial.
         if (isInstalled) Thread.ofPlatform().daemon().start(this::attempt);
         else attempt();
     }
@@ -139,16 +143,17 @@ public final class LibvirtHook {
         return isInstalled() && !Files.isSymbolicLink(hook) && Files.mismatch(hook, script) < 0;
     }
 
-    /// A hook that was there stays unless libvirt refuses it, because guests rely on it.
+    /// Installs the current script, and runs a trial. A new hook stays only if it passes. A hook that was there before
+    /// stays unless libvirt refuses it, because guests rely on it.
     private Path placeAndTry() throws IOException {
-        boolean keeps = isInstalled();
-        if (keeps) place();
+        boolean keepsHook = isInstalled();
+        if (keepsHook) place();
         trial.requireLibvirt();
         try {
             Files.deleteIfExists(passed);
             place();
             switch (trial.run()) {
-                case HookTrial.Result.Passed _ -> keeps = true;
+                case HookTrial.Result.Passed _ -> keepsHook = true;
                 case HookTrial.Result.HelperFailed(String error) -> {
                     String cause = "the hook %s fails: %s".formatted(StateCopy.HOOK, error);
                     helperFailure = Optional.of(cause);
@@ -156,7 +161,7 @@ public final class LibvirtHook {
                     throw new IOException(cause);
                 }
                 case HookTrial.Result.Refused(String error) -> {
-                    keeps = false;
+                    keepsHook = false;
                     String cause =
                             "libvirt may not run the hook %s: %s".formatted(StateCopy.HOOK, error);
                     HelperDirectories.write(refusal, cause + "\n");
@@ -164,7 +169,7 @@ public final class LibvirtHook {
                 }
             }
         } finally {
-            if (!keeps) Files.deleteIfExists(hook);
+            if (!keepsHook) Files.deleteIfExists(hook);
         }
         helperFailure = Optional.empty();
         Files.deleteIfExists(refusal);
@@ -172,7 +177,8 @@ public final class LibvirtHook {
         return hook;
     }
 
-    /// libvirt runs each file in the hook's directory, so the new one is written above it.
+    /// Installs the script atomically. The temporary file is in the parent directory, because libvirt runs each file in the
+    /// hook's own.
     private void place() throws IOException {
         if (isCurrent()) return;
         Path directory = hook.resolveSibling("");

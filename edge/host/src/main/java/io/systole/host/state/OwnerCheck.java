@@ -8,8 +8,10 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Refuses a directory that anybody but root can write to. On NFS with `root_squash` root is another user, whom only a new file
-/// shows. An instance remembers those users, so that a periodic check writes nothing. Thread-safe.
+/// Refuses a directory that anybody but root can write to. Thread-safe.
+///
+/// On NFS with `root_squash`, root's files belong to another user, and only creating a file shows to which. An instance
+/// remembers those users, so that a periodic check writes nothing.
 final class OwnerCheck {
     private final Set<String> squashedUsers = ConcurrentHashMap.newKeySet();
 

@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
 /// |---|---|
 /// | `tpm`, `nvram` | the copies |
 /// | `NAME.first`, `NAME.previous` | the first copy, and the one before the last |
+/// | `NAME.unsaved`, `NAME.kept` | a local file that a restore has replaced, and a copy that is protected from later saves |
+/// | `NAME.before-reset` | the copy that an operator has given up |
 /// | `manifest` | lines of `NAME.KEY=VALUE`: that a copy was made or was reset, its format, and the owner of the original |
 final class SavedState implements Closeable {
     private static final String MANIFEST = "manifest";
@@ -87,7 +89,8 @@ final class SavedState implements Closeable {
         return isBlank;
     }
 
-    /// Earlier releases wrote no manifest.
+    /// Returns whether a copy should exist. Earlier releases wrote no manifest, so without an entry `NAME.first` shows
+    /// that.
     private boolean wasSaved(String name) throws IOException {
         String status = manifest.get(name + STATUS);
         return status == null ? directory.file(name + ".first").isPresent() : status.equals(SAVED);
@@ -134,7 +137,8 @@ final class SavedState implements Closeable {
         return copy;
     }
 
-    /// The variables show their image format themselves.
+    /// Returns the format of the copy. That of a TPM is in the manifest; UEFI variables in qcow2 begin with the bytes
+    /// `QFI`.
     private StateFormat format(StateFile file) throws IOException {
         if (file.isTpm()) return new StateFormat(manifest.getOrDefault("tpm.format", ""), "", "");
         byte[] magic = directory.head(file.name(), 3);
@@ -144,7 +148,8 @@ final class SavedState implements Closeable {
                 isQcow2 ? "qcow2" : "raw", manifest.getOrDefault("nvram.firmware", ""), "");
     }
 
-    /// Another firmware accepts raw variables only if its own have the same size.
+    /// Returns whether the domain's firmware may accept the saved variables. Another firmware than the one that wrote them
+    /// accepts raw variables only if its own template has the same size.
     private static boolean fitsFirmware(StateFile file, StateFormat saved, long size)
             throws IOException {
         StateFormat wanted = file.format();

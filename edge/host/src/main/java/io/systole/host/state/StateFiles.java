@@ -27,7 +27,8 @@ final class StateFiles {
         this.files = StateFile.of(domain, copy);
     }
 
-    /// Opens the copies. Returns empty if the guest has never had any, as a clone.
+    /// Opens the copies. Returns empty if the guest has never had any, for example because it is a new clone of another
+    /// guest.
     ///
     /// @throws IOException if they are lost
     private Optional<SavedState> open(OwnerCheck owners) throws IOException {
@@ -40,7 +41,9 @@ final class StateFiles {
                         .formatted(top.resolve(uuid), saved.isEmpty() ? "missing" : "empty"));
     }
 
-    /// In the definitions of earlier releases, only a TPM state on this host shows that the guest is not new.
+    /// Returns whether copies must exist, so that their absence is a loss. The definition says so by naming the guest's
+    /// UUID. The definitions of earlier releases name none; then only a TPM state on this host shows that the guest is not
+    /// new.
     private boolean isExpected() throws IOException {
         if (!copy.uuid().isEmpty()) return copy.uuid().equals(uuid);
         for (StateFile file : files)
@@ -67,7 +70,8 @@ final class StateFiles {
             for (StateFile file : files) saved.usableCopy(file);
             for (StateFile file : files) {
                 boolean hasCopy = saved.usableCopy(file).isPresent();
-                // On shared storage, the source host of a migration is using the file.
+                // A file on shared storage is restored only if it is missing, because the source
+                // host of a migration may be using it.
                 boolean isShared =
                         mounts.of(file.local()).filter(MountTable.Mount::isShared).isPresent();
                 if (hasCopy && (!isShared || Files.notExists(file.local()))) restore(file, saved);
@@ -76,8 +80,8 @@ final class StateFiles {
         }
     }
 
-    /// A newer local file is not used, because it may be blank. It is kept as `NAME.unsaved`, because it may also hold the state
-    /// from before a crash.
+    /// Replaces the local file by its copy, even if the local file is newer, because it may be blank. A newer file is kept
+    /// as `NAME.unsaved`, because it may also hold the state from before a crash.
     private static void restore(StateFile file, SavedState saved) throws IOException {
         GuardedDirectory storage = saved.directory();
         try (var host = GuardedDirectory.walkTo(file.localDirectory(), true).orElseThrow()) {
@@ -113,7 +117,7 @@ final class StateFiles {
         }
     }
 
-    /// Returns whether saving would replace no copy by something else.
+    /// Returns whether each existing copy has the same content as its local file.
     boolean matchesCopies() throws IOException {
         Optional<SavedState> opened = open(new OwnerCheck());
         if (opened.isEmpty()) return true;
@@ -142,6 +146,9 @@ final class StateFiles {
         }
     }
 
+    /// Saves each file that differs from its copy. If one fails, the others are still saved, and the first failure is
+    /// thrown.
+    ///
     /// @param isRunning whether the guest runs here. If not, it may have run elsewhere since, so only newer files are saved
     void save(boolean isRunning) throws IOException {
         try (SavedState saved = SavedState.openOrCreate(top, uuid)) {
@@ -167,6 +174,8 @@ final class StateFiles {
                             .orElseThrow(() -> new IOException(file.local() + " is missing"));
             Optional<PosixFileAttributes> former = storage.file(name).filter(it -> it.size() > 0);
             if (former.isEmpty() || !isSame(file, host, storage)) {
+                // The file of a stopped guest is not saved if it is empty, no newer than the copy,
+                // or given up by an operator.
                 if (!isRunning
                         && (local.size() == 0
                                 || !isNewer(local, former)

@@ -15,6 +15,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// Saves and restores the TPM state and UEFI variables of this host's guests. Thread-safe.
+///
+/// libvirt's hook calls [#restore] before a guest starts and [#release] after it has stopped; in between, `StateSaver`
+/// calls [#saveRunning]. A guest that was started without the hook may have blank files. So only guests whose files stem
+/// from their copies may replace these; [TrackedGuests] remembers which.
 public final class StateKeeper {
     @FunctionalInterface
     private interface Action {
@@ -33,10 +37,12 @@ public final class StateKeeper {
 
     /// Restores the files before a start or an arrival.
     public void restore(Definition domain, StateCopy copy) throws IOException {
-        inTurn(
+        withGuestLock(
                 domain,
                 copy,
                 files -> {
+                    // If the save after the last stop has failed, the local files may be the newest
+                    // state.
                     if (tracked.isUnsaved(domain)) files.save(false);
                     tracked.forget(domain);
                     files.restore(mounts.table());
@@ -44,10 +50,11 @@ public final class StateKeeper {
                 });
     }
 
-    /// Saves the files after a stop or a departure. libvirt also reports the end of a start that [#restore] has refused.
+    /// Saves the files after a stop or a departure. An untracked guest is skipped: libvirt also reports the end of a start
+    /// that [#restore] has refused.
     public void release(Definition domain, StateCopy copy) throws IOException {
         if (!tracked.noteStopped(domain)) return;
-        inTurn(
+        withGuestLock(
                 domain,
                 copy,
                 files -> {
@@ -68,7 +75,8 @@ public final class StateKeeper {
                     if (process.isEmpty()) return true;
                     if (!tracked.isTracked(guest, process.get()) && !files.matchesCopies()) {
                         tracked.forget(guest);
-                        // A migration would take the guest's state to a host that saves it.
+                        // Protect the copies: a migration would take the guest's state to a host
+                        // that saves it.
                         files.keepCopies();
                         return false;
                     }
@@ -82,7 +90,7 @@ public final class StateKeeper {
     ///
     /// @param isRunning whether the guest runs here. If not, only newer files are saved
     public void adopt(Definition domain, StateCopy copy, boolean isRunning) throws IOException {
-        inTurn(
+        withGuestLock(
                 domain,
                 copy,
                 files -> {
@@ -101,7 +109,7 @@ public final class StateKeeper {
     public void reset(Definition domain, StateCopy copy, String name) throws IOException {
         if (!name.matches("tpm|nvram"))
             throw new IOException("'%s' is neither tpm nor nvram".formatted(name));
-        inTurn(
+        withGuestLock(
                 domain,
                 copy,
                 files -> {
@@ -159,8 +167,9 @@ public final class StateKeeper {
         if (!GuardedDirectory.exists(top)) HelperDirectories.createDirectory(top);
     }
 
-    /// A save after a stop may outlast the hook, and must end before the next restore begins.
-    private void inTurn(Definition domain, StateCopy copy, Action action) throws IOException {
+    /// Runs an action under the guest's lock. A save after a stop may outlast the hook, and must end before the next
+    /// restore begins.
+    private void withGuestLock(Definition domain, StateCopy copy, Action action) throws IOException {
         tracked.exclusively(
                 domain,
                 () ->
