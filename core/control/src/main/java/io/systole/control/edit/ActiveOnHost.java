@@ -44,6 +44,7 @@ public final class ActiveOnHost {
         }
 
         for (RecordedMigration migration : histories.migrations())
+            // The guest may be on the target before the target has recorded anything.
             if (migration.isPending()) add(migration.target(), migration.resource());
     }
 
@@ -81,10 +82,12 @@ public final class ActiveOnHost {
         return !busyHosts.isEmpty();
     }
 
+    /// Returns whether an operation is pending on this host, and the host is online.
     public boolean isBusy(NodeName host) {
         return busyHosts.contains(host.value());
     }
 
+    /// Returns whether an operation of the primitive is pending on an online host.
     public boolean isBusy(String primitive) {
         return busyResources.contains(primitive);
     }
@@ -95,6 +98,8 @@ public final class ActiveOnHost {
         return entry.isPending() && !entry.interval().isRecurring();
     }
 
+    /// Returns whether the resource may run. Only a last result that clearly says "stopped" rules that out; a failure does
+    /// not.
     private static boolean isActive(List<HistoryEntry> history) {
         return history.stream().anyMatch(ActiveOnHost::isPending)
                 || history.stream()

@@ -6,8 +6,8 @@ import io.systole.cib.status.HostFact;
 import io.systole.model.NodeName;
 import java.util.List;
 
-/// Reads the [HostFact.Busy] facts in a CIB, and removes them from a copy, so that a plan shows what happens once the jobs have
-/// ended.
+/// Reads the [HostFact.Busy] facts in a CIB, which say that a backup or a block job keeps a VM from migrating. It can also
+/// remove them from a copy, so that a plan shows what happens once the jobs have ended.
 public final class BusyFacts {
     private BusyFacts() {}
 
@@ -26,7 +26,7 @@ public final class BusyFacts {
         return pair.attribute("name", "").equals(HostFact.ATTRIBUTE);
     }
 
-    /// Returns the same document if it has no such fact.
+    /// Returns the CIB without these facts, or `document` itself if it has none.
     public static Element without(Element document) {
         Element changed = document;
         for (Element state :

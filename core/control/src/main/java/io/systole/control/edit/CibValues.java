@@ -172,6 +172,8 @@ public final class CibValues {
                         .isPresent();
     }
 
+    /// Returns whether a state attribute is on, in any of Pacemaker's spellings: `online`, a boolean, or a time other than
+    /// 0.
     private static boolean isSet(String value) {
         return value.equals("online")
                 || LenientParser.isTrue(value)
@@ -251,7 +253,7 @@ public final class CibValues {
                 node -> TreeEdit.without(node, it -> appliesAlways(it) && it.children().isEmpty()));
     }
 
-    /// A block with a rule may apply only at times.
+    /// Returns whether this is a block of node attributes without a rule. A block with a rule may apply only at times.
     private static boolean appliesAlways(Element block) {
         return block.is("instance_attributes") && block.child("rule").isEmpty();
     }

@@ -47,15 +47,15 @@ public final class ConfigurationDifference {
 
     /// Returns the nodes, resources, constraints and so on, by labels such as `node xen1`.
     private static Map<String, Element> elementsByLabel(Element document) {
-        var things = new LinkedHashMap<String, Element>();
+        var elements = new LinkedHashMap<String, Element>();
         for (Element section :
                 document.child("configuration").map(Element::children).orElse(List.of()))
             for (Element element : section.children()) {
                 if (element.isComment()) continue;
                 String name = element.attribute("uname", element.id());
-                things.put(element.name() + " " + name, element);
+                elements.put(element.name() + " " + name, element);
             }
-        return things;
+        return elements;
     }
 
     private String shown(String name, String value) {
@@ -114,7 +114,10 @@ public final class ConfigurationDifference {
         return settings;
     }
 
-    /// @param place a key that distinguishes the settings
+    /// Adds the attributes and name-value pairs of an element and its descendants to `settings`.
+    ///
+    /// @param place the prefix of the settings' keys, by which the two configurations are matched. It identifies a pair by
+    ///     its name, not by its id
     /// @param path  the prefix of the settings' labels in the output
     private static void collect(
             Element element, String place, String path, Map<String, Setting> settings) {
@@ -132,11 +135,11 @@ public final class ConfigurationDifference {
                 });
         for (Element child : element.children()) {
             if (child.isComment()) continue;
-            boolean isPlain = child.is("nvpair") || child.name().endsWith("_attributes");
+            boolean isLeftOutOfLabel = child.is("nvpair") || child.name().endsWith("_attributes");
             collect(
                     child,
                     place + "/" + child.name() + " " + (child.is("nvpair") ? "" : child.id()),
-                    isPlain ? path : path + child.name() + " " + child.id() + " ",
+                    isLeftOutOfLabel ? path : path + child.name() + " " + child.id() + " ",
                     settings);
         }
     }

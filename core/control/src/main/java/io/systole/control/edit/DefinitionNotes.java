@@ -29,6 +29,8 @@ public record DefinitionNotes(
 
     private static final String PENDING_EDITS = "systole-pending-edits";
 
+    /// An edit of one device in the definition, which the running guest gets only at its next start.
+    ///
     /// @param device as `DeviceChange` names it
     /// @param before the beginning of the file's digest before the edit. An edit is noted in the CIB before the file is written,
     ///               and counts only once the file has another digest
@@ -37,6 +39,7 @@ public record DefinitionNotes(
             return new PendingEdit(device, digest.substring(0, 8));
         }
 
+        /// Returns whether the edit has reached the file, whose present digest is given.
         public boolean isWritten(String digest) {
             return !digest.startsWith(before);
         }
@@ -110,6 +113,7 @@ public record DefinitionNotes(
         return new DefinitionNotes(Optional.of(current), lacking, outdatedDisks, pendingEdits);
     }
 
+    /// Returns the notes with the host added to `outdatedHosts`, or removed from them.
     public DefinitionNotes withHost(NodeName host, boolean isOutdated) {
         if (outdatedHosts.contains(host) == isOutdated) return this;
         var hosts = new ArrayList<>(outdatedHosts);

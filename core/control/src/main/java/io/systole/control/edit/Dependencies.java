@@ -41,7 +41,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
         /// Returns the equivalent ordering of starts, if there is one. The symmetrical "stop web, then stop db" becomes "start
         /// db, then start web".
         public Optional<Ordering> ofStarts() {
-            if (has(Set.of("start", "promote"))) return Optional.of(this);
+            if (ordersOnly(Set.of("start", "promote"))) return Optional.of(this);
             return isOfStops() && symmetrical
                     ? Optional.of(
                             new Ordering(
@@ -56,11 +56,12 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
                     : Optional.empty();
         }
 
+        /// Returns whether both ordered actions are stops or demotions.
         boolean isOfStops() {
-            return has(Set.of("stop", "demote"));
+            return ordersOnly(Set.of("stop", "demote"));
         }
 
-        private boolean has(Set<String> actions) {
+        private boolean ordersOnly(Set<String> actions) {
             return kind != Kind.SERIALIZE
                     && actions.contains(firstAction)
                     && actions.contains(thenAction);
@@ -121,6 +122,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
 
     private static Ordering ordering(OrderDefinition order, Pair pair) {
         Function<String, Optional<String>> attribute = name -> pair.attribute(order, name);
+        // As in Pacemaker, the score 0 is an older way to write an optional ordering.
         Kind kind =
                 switch (attribute.apply("kind").orElse("").toLowerCase(Locale.ROOT)) {
                     case "optional" -> Kind.OPTIONAL;
@@ -182,6 +184,8 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
         return sets;
     }
 
+    /// Returns the related pairs: the neighbours within each sequential set, and the last members of each set with the
+    /// first members of the next. In a set that is not sequential, all members count as first and as last.
     private static List<Pair> pairs(ConstraintDefinition constraint, List<ResourceSet> sets) {
         var pairs = new ArrayList<Pair>();
         for (int i = 0; i < sets.size(); i++) {
@@ -192,28 +196,28 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
                     constraint instanceof ColocationDefinition
                             && set.attribute("score", constraint.attribute("score", ""))
                                     .startsWith("-");
-            if (isChain(set))
+            if (isSequential(set))
                 for (int j = 1; j < members.size(); j++)
                     for (String earlier : members.subList(isApart ? 0 : j - 1, j))
                         pairs.add(new Pair(earlier, members.get(j), set, set));
             if (i > 0)
-                for (String one : end(sets.get(i - 1)))
-                    for (String other : beginning(set))
+                for (String one : lastMembers(sets.get(i - 1)))
+                    for (String other : firstMembers(set))
                         pairs.add(new Pair(one, other, sets.get(i - 1), set));
         }
         return pairs;
     }
 
-    private static boolean isChain(ResourceSet set) {
+    private static boolean isSequential(ResourceSet set) {
         return set.attribute("sequential").flatMap(LenientParser::bool).orElse(true)
                 && !set.members().isEmpty();
     }
 
-    private static List<String> end(ResourceSet set) {
-        return isChain(set) ? List.of(set.members().getLast()) : set.members();
+    private static List<String> lastMembers(ResourceSet set) {
+        return isSequential(set) ? List.of(set.members().getLast()) : set.members();
     }
 
-    private static List<String> beginning(ResourceSet set) {
-        return isChain(set) ? List.of(set.members().getFirst()) : set.members();
+    private static List<String> firstMembers(ResourceSet set) {
+        return isSequential(set) ? List.of(set.members().getFirst()) : set.members();
     }
 }

@@ -42,6 +42,8 @@ public final class DependencyGraph {
         NEEDS_LOCALLY
     }
 
+    /// An edge of the graph: `resource` depends on `on`.
+    ///
     /// @param cause the id of the constraint, or `group ID`
     public record Link(String resource, String on, String cause, Set<Effect> effects) {}
 
@@ -51,7 +53,7 @@ public final class DependencyGraph {
 
     /// The ids of the constraints that are satisfied by any one of several resources (`require-all=false`), or by any host of a
     /// site (`node-attribute`).
-    private final Set<String> loose = new HashSet<>();
+    private final Set<String> looseConstraints = new HashSet<>();
 
     public DependencyGraph(Cib cib) {
         dependencies = Dependencies.of(cib);
@@ -66,7 +68,7 @@ public final class DependencyGraph {
                     || it.sets().stream()
                             .anyMatch(set ->
                                     !LenientParser.isTrue(set.attribute("require-all", "true"))))
-                loose.add(it.id());
+                looseConstraints.add(it.id());
         dependencies.orderings().forEach(this::add);
         dependencies.colocations().forEach(this::add);
     }
@@ -120,12 +122,12 @@ public final class DependencyGraph {
 
     /// Returns whether `then` can't start without `first`.
     public boolean isBinding(Ordering ordering) {
-        return ordering.kind() == Kind.MANDATORY && !loose.contains(ordering.id());
+        return ordering.kind() == Kind.MANDATORY && !looseConstraints.contains(ordering.id());
     }
 
     /// Returns whether the colocation is about hosts, and not about their racks or sites.
     public boolean isOfHosts(Colocation colocation) {
-        return !loose.contains(colocation.id());
+        return !looseConstraints.contains(colocation.id());
     }
 
     /// Returns the shortest chain of links with this effect from a part of one resource to a part of the other.
@@ -171,6 +173,7 @@ public final class DependencyGraph {
         return reachedBy;
     }
 
+    /// Returns the vertices that a resource consists of: its primitives, or the bundle itself.
     private List<String> parts(String resource) {
         return isBundle(resource)
                 ? List.of(resource)
@@ -181,6 +184,7 @@ public final class DependencyGraph {
         return resources.find(resource).orElse(null) instanceof BundleDefinition;
     }
 
+    /// Links each member to the one before it. The link back has only `SHARES_HOST`, which holds in both directions.
     private void add(GroupDefinition group) {
         List<String> members = parts(group.id());
         boolean isOrdered =
@@ -202,6 +206,8 @@ public final class DependencyGraph {
         }
     }
 
+    /// Links the resources of an ordering. An ordering of stops points the other way: in "stop web, then stop db" it is web
+    /// that depends on db.
     private void add(Ordering written) {
         if (isCloned(written.first()))
             link(written.then(), written.first(), written.id(), EnumSet.of(Effect.NEEDS_LOCALLY));
@@ -221,6 +227,8 @@ public final class DependencyGraph {
         link(it.then(), it.first(), it.id(), effects);
     }
 
+    /// Links the resources of a colocation. Only a mandatory one can stop the dependant. It ties both to one host unless it
+    /// is about a rack or site, or one of them is a clone, which runs on several hosts.
     private void add(Colocation it) {
         if (!it.points().isNegative())
             link(it.resource(), it.with(), it.id(), EnumSet.of(Effect.NEEDS_LOCALLY));

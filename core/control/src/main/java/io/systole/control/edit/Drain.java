@@ -27,12 +27,14 @@ public final class Drain {
 
     private Drain() {}
 
+    /// Returns whether the host is drained. A permanent standby that another tool has set counts, too.
     public static boolean isOn(Element document, NodeName host) {
         return CibValues.attribute(document, host, "standby")
                 .filter(LenientParser::isTrue)
                 .isPresent();
     }
 
+    /// Puts the host in standby, and notes the time and the resources that are to come back afterwards.
     public static Element begin(Element document, NodeName host, Instant now) {
         String note = now.truncatedTo(ChronoUnit.SECONDS) + ranText(movableOn(document, host));
         return CibValues.withAttribute(
@@ -83,12 +85,12 @@ public final class Drain {
     public static Element end(Element document, NodeName host, Instant now) {
         Element changed = CibValues.withAttribute(document, host, "standby", "off");
         var active = ActiveOnHost.in(document);
-        var there = new ArrayList<>(movable(document, active.on(host)));
+        var stillOnHost = new ArrayList<>(movable(document, active.on(host)));
         // A pending probe or migration makes a resource count as active on its old host, too.
         for (NodeName other : CibValues.hosts(document).keySet())
-            if (!other.equals(host)) there.removeAll(movable(document, active.on(other)));
+            if (!other.equals(host)) stillOnHost.removeAll(movable(document, active.on(other)));
         for (String resource : ran(document, host))
-            if (!there.contains(resource))
+            if (!stillOnHost.contains(resource))
                 changed = TemporaryRule.added(changed, resource, host, now);
         return changed;
     }
@@ -100,6 +102,7 @@ public final class Drain {
                         || !cancelled(document, host).isEmpty());
     }
 
+    /// Removes all that Systole has recorded about the drain, but leaves `standby` as it is.
     public static Element withoutNote(Element document, NodeName host) {
         return withoutReason(
                 CibValues.withoutAttribute(withoutCancelled(document, host), host, ATTRIBUTE),

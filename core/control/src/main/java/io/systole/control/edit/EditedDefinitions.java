@@ -14,7 +14,8 @@ import java.util.Optional;
 /// migration erases its record. So each edited VM gets a meta-attribute as a note. `PendingChanges` removes the note when it sees
 /// a later start.
 public final class EditedDefinitions {
-    /// The time of the last edit. It stays, and nothing reads it: it only makes the edit show in the configuration history.
+    /// The time of the last edit. It is never removed: its only purpose is to make the edit show in the configuration
+    /// history.
     private static final String EDITED = "definition-edited";
 
     /// The note: the time of an edit that the running guest lacks, in seconds since 1970.
@@ -34,7 +35,8 @@ public final class EditedDefinitions {
                 withEditRecorded(document, vm, now), vm, NOTE, Long.toString(now.getEpochSecond()));
     }
 
-    /// Returns `document` with the note that the VM has in `other`.
+    /// Returns `document` with the note that the VM has in `other`. A rollback of the configuration keeps the present note
+    /// in this way, because it does not restore the definition's file.
     public static Element withNoteFrom(Element other, Element document, String vm) {
         Optional<String> note = ResourceSettings.value(other, vm, NOTE);
         if (note.equals(ResourceSettings.value(document, vm, NOTE))) return document;

@@ -19,6 +19,8 @@ public final class MigrationRule {
         return TemporaryRule.removed(document, resource);
     }
 
+    /// Returns whether the primitive or group is active on the host. During a migration that is true of both source and
+    /// target.
     public static boolean isThere(Element document, String resource, NodeName host) {
         return Drain.movableOn(document, host).contains(resource);
     }

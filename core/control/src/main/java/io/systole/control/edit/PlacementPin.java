@@ -30,7 +30,7 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
     private static final String PIN = RequestedLocation.PREFER;
     private static final String BAN = RequestedLocation.BAN;
 
-    /// `web is pinned to xen2 until 2026-01-05T09:00:00Z`
+    /// Returns a clause such as `web is pinned to xen2 until 2026-01-05T09:00:00Z`.
     public String describe(String resource) {
         String what =
                 switch (kind) {
@@ -40,7 +40,8 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
         return resource + what + host + until.map(end -> " until " + end).orElse("");
     }
 
-    /// Adds the pin to the CIB, and removes those that contradict it.
+    /// Returns the CIB with this pin. It replaces the resource's pin with the same id, and any pin that names the same
+    /// host.
     public Element in(Element document, String resource) {
         Element constraint = constraint(resource);
         return CibValues.changingSection(
@@ -137,6 +138,7 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
                 .toList();
     }
 
+    /// Parses a constraint as a pin of the resource. A [TemporaryRule] has the same id as a pin, but is not one.
     static Optional<PlacementPin> read(Element constraint, String resource) {
         boolean isPin = constraint.id().equals(PIN + resource);
         boolean isBan = constraint.id().startsWith(BAN + resource + "-on-");

@@ -38,12 +38,12 @@ public final class ReferenceRemover {
     /// Returns a CIB in which nothing depends on the primitive: the primitive has left its group, sets and tags. The primitive
     /// still depends on what it needs, such as its storage.
     public static Element detached(Element document, String primitive) {
-        Predicate<Element> isTie =
+        Predicate<Element> makesOthersDepend =
                 it ->
                         it.attribute("first", "").equals(primitive)
                                 || it.attribute("with-rsc", "").equals(primitive)
                                 || (isMember(it) && it.id().equals(primitive));
-        Element untied = document.changingChild("configuration", it -> without(it, isTie));
+        Element untied = document.changingChild("configuration", it -> without(it, makesOthersDepend));
         return CibValues.entries(untied, "resources")
                 .filter(it -> it.is("group") && it.children("primitive").count() > 1)
                 .flatMap(group ->
@@ -68,30 +68,33 @@ public final class ReferenceRemover {
     }
 
     /// Removes the matching elements. Then it removes the elements that refer to a removed element, until there are none left.
-    private static Element without(Element configuration, Predicate<Element> which) {
+    private static Element without(Element configuration, Predicate<Element> matches) {
         var gone = new HashMap<String, Element>();
-        Predicate<Element> isVoid = which.or(it -> names(it).anyMatch(gone::containsKey));
+        Predicate<Element> mustGo = matches.or(it -> referencedIds(it).anyMatch(gone::containsKey));
         Element left = configuration;
         for (Element before = Element.of("none"); !TreeEdit.same(before, left); ) {
             before = left;
-            left = withSharedParts(pruned(left, isVoid, gone), gone);
+            left = withSharedParts(pruned(left, mustGo, gone), gone);
         }
         return left;
     }
 
-    private static Stream<String> names(Element element) {
+    private static Stream<String> referencedIds(Element element) {
         if (isMember(element)) return Stream.of(element.id());
         return Stream.of("rsc", "with-rsc", "first", "then", "reference")
                 .flatMap(it -> element.attribute(it).stream());
     }
 
+    /// Returns the tree without the elements that must go, and without the containers that have lost their last member.
+    /// Adds the removed elements to `gone`, by id. A member of a set or tag is not added, because its id is that of another
+    /// element.
     private static Element pruned(
-            Element parent, Predicate<Element> isVoid, Map<String, Element> gone) {
+            Element parent, Predicate<Element> mustGo, Map<String, Element> gone) {
         var left = new ArrayList<Element>();
         for (Element child : parent.children()) {
-            Element rest = pruned(child, isVoid, gone);
+            Element rest = pruned(child, mustGo, gone);
             String member = MEMBERS.getOrDefault(child.name(), "");
-            if (isVoid.test(child)
+            if (mustGo.test(child)
                     || (child.child(member).isPresent() && rest.child(member).isEmpty()))
                 child.selfAndDescendants()
                         .filter(it -> !isMember(it) && !it.id().isEmpty())

@@ -23,10 +23,12 @@ public final class ResourceRelease {
 
     private ResourceRelease() {}
 
+    /// Removes the resource from the configuration, and switches `stop-orphan-resources` off.
     public static Element begin(Element document, String resource) {
         String option = option(document);
         Element changed = ReferenceRemover.removed(document, resource);
         var former = CibValues.option(document, option);
+        // During another removal the option has Systole's value, which must not be saved.
         if (resources(document).isEmpty() && former.isPresent())
             changed = CibValues.withOption(changed, FORMER, former.get());
         var all =
@@ -92,6 +94,7 @@ public final class ResourceRelease {
                 .orElse(hasNewer ? newer : older);
     }
 
+    /// Changes an option in the first property set that has it, or else adds the option.
     private static Element withOption(Element document, String name, String value) {
         return CibValues.option(document, name).isEmpty()
                 ? CibValues.withOption(document, name, value)

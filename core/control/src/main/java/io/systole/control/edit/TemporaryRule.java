@@ -13,6 +13,7 @@ import java.util.Optional;
 /// --move --lifetime` writes, so all tools recognize it. Only the score shows that Systole made the rule. A rule that an
 /// administrator made with `crm_resource` is a [PlacementPin], and is left in place.
 public final class TemporaryRule {
+    /// How long the rule applies if no process removes it after the move.
     private static final Duration LIFETIME = Duration.ofMinutes(30);
     private static final String PREFIX = RequestedLocation.PREFER;
 
@@ -82,6 +83,7 @@ public final class TemporaryRule {
                 .toList();
     }
 
+    /// Returns whether Systole has made the constraint for a single move, as opposed to a pin.
     static boolean isOurs(Element constraint) {
         return constraint
                 .child("rule")

@@ -24,11 +24,14 @@ import java.util.function.Predicate;
 ///
 /// @param waitingFor what was still under way when the time was up, as a sentence
 /// @param troubles   the problems of the idle cluster
+/// @param atRest whether the cluster has become idle before the deadline
 public record IdleWait(boolean atRest, Optional<String> waitingFor, List<ClusterProblem> troubles) {
     /// How long the cluster must stay idle. An election, a clean-up or a changed node attribute reaches the CIB only after a
     /// moment.
     private static final Duration CONFIRMATION = Duration.ofSeconds(3);
 
+    /// Polls the cluster until it has shown no activity for [#CONFIRMATION], and the DC confirms that it is idle.
+    ///
     /// @param deadline when to give up. A cluster that looks idle by then still gets the time to confirm it
     /// @param isIdle asks the DC whether it is idle. For many seconds after a host is lost, a missing answer is the only sign of
     ///               the loss
@@ -42,24 +45,24 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
         ClusterView view = cluster.view();
         Optional<String> activity = activity(view);
         Optional<String> reported = Optional.empty();
-        Instant since = cluster.now();
+        Instant unchangedSince = cluster.now();
         while (true) {
-            boolean lasts = cluster.now().isAfter(since.plus(CONFIRMATION));
+            boolean hasLasted = cluster.now().isAfter(unchangedSince.plus(CONFIRMATION));
             Optional<String> awaited = activity;
-            if (activity.isEmpty() && lasts) {
+            if (activity.isEmpty() && hasLasted) {
                 NodeName dc = CibValues.dc(view.document()).orElseThrow();
                 if (isIdle.test(dc)) {
-                    // The answer may have taken long.
+                    // The answer may have taken long, so look at the cluster again.
                     view = cluster.view();
                     activity = activity(view);
                     if (activity.isEmpty()) break;
                 }
                 awaited = Optional.of("Waiting for the DC, %s, to be idle.".formatted(dc));
-                since = cluster.now();
+                unchangedSince = cluster.now();
             }
             if (awaited.isPresent() && !cluster.now().isBefore(deadline))
                 return new IdleWait(false, awaited, List.of());
-            if (lasts && !awaited.equals(reported)) {
+            if (hasLasted && !awaited.equals(reported)) {
                 awaited.ifPresent(listener);
                 reported = awaited;
             }
@@ -67,7 +70,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
             ClusterView next = cluster.view();
             Optional<String> present =
                     next.snapshot().equals(view.snapshot()) ? activity : activity(next);
-            if (!present.equals(activity)) since = cluster.now();
+            if (!present.equals(activity)) unchangedSince = cluster.now();
             view = next;
             activity = present;
         }
@@ -91,6 +94,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
                 return Optional.of("Waiting: " + open.describe() + ".");
         List<PrimitiveState> states = view.snapshot().observe().primitives();
         for (PrimitiveState it : states)
+            // Wait for a VM in doubt only if the cluster will resolve that without the operator.
             if (it.doubt()
                     .map(UncertainVm::endsByItself)
                     .orElse(it.migration().isInDoubt() && view.nextTry().isPresent()))

@@ -47,12 +47,12 @@ public final class MaintenanceRequests {
                 document -> withPlanAndOptions(document, accepted, options));
     }
 
-    private Optional<String> run(List<NodeName> hosts, UnaryOperator<Element> note) {
+    private Optional<String> run(List<NodeName> hosts, UnaryOperator<Element> withOptions) {
         return objection()
                 .or(() ->
                         change(it ->
                                 withReasonOnHosts(
-                                        note.apply(MaintenanceRun.begin(it, hosts)), hosts)));
+                                        withOptions.apply(MaintenanceRun.begin(it, hosts)), hosts)));
     }
 
     /// Returns why no run can begin; empty if one can.
@@ -86,6 +86,7 @@ public final class MaintenanceRequests {
             Element document = cluster.document();
             return switch (this) {
                 case PAUSE -> MaintenanceRun.paused(document);
+                // The skipped host gets back only the resources that can return without an outage.
                 case SKIP ->
                         LiveReturn.only(cluster, MaintenanceRun.skipped(document, cluster.now()));
                 case ABORT -> MaintenanceRun.aborted(document);
@@ -93,6 +94,7 @@ public final class MaintenanceRequests {
         }
     }
 
+    /// Applies the action to the run in progress.
     public Optional<String> make(Action action) {
         return changeRun(document -> action.in(cluster.snapshot().with(document)));
     }
@@ -111,6 +113,7 @@ public final class MaintenanceRequests {
                 .or(() -> changeRun(MaintenanceRun::resumed));
     }
 
+    /// Resumes the run, and records the operator's consent to this plan for its remaining hosts.
     public Optional<String> resume(RunPlan accepted, RunOptions options) {
         return changeRun(document ->
                 withPlanAndOptions(MaintenanceRun.resumed(document), accepted, options));

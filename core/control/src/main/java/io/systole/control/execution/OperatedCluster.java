@@ -28,8 +28,13 @@ import java.util.function.UnaryOperator;
 /// Wraps a [Cluster] for commands and API requests: collects its events, caches the scheduler's view, and submits changes.
 ///
 /// The cluster may report changes from any thread. Everything else must be called from one thread.
+///
+/// Each change of the CIB aborts the running transition, and under Pacemaker's rules that can restart a VM that is
+/// migrating. So [#change(Element, Element)] holds such a change back, or refuses it.
 public final class OperatedCluster {
     /// Something that has happened, as a sentence.
+    ///
+    /// @param source the event in the cluster; empty for a message from [#announce]
     public record Event(Instant at, String sentence, Optional<ClusterEvent> source) {}
 
     /// Decides how long a change waits for a migration that it would break.
@@ -128,6 +133,7 @@ public final class OperatedCluster {
     /// Returns the status at the time of this view, even if the cluster has changed since.
     public ClusterStatus status(ClusterView present) {
         var progress = cluster.migrationProgress();
+        // The cached status is reused only if it belongs to this view.
         return ClusterStatus.of(
                         snapshot().with(present.document()),
                         present,
@@ -147,12 +153,12 @@ public final class OperatedCluster {
     /// Returns the current view. It is computed again only if the cluster has changed or the next decision is due.
     public ClusterView view() {
         Snapshot present = snapshot();
-        boolean isPresent =
+        boolean isCurrent =
                 view.filter(it -> it.document() == present.document())
                         .filter(it -> it.snapshot().reports().equals(present.reports()))
                         .filter(it -> !isOutdated(it))
                         .isPresent();
-        if (!isPresent) {
+        if (!isCurrent) {
             view = Optional.of(ClusterView.of(present));
             knownStatus = Optional.empty();
         }
@@ -166,12 +172,15 @@ public final class OperatedCluster {
 
     // ---- Changes.
 
+    /// Applies the function to the present CIB, and writes the result like [#change(Element, Element)].
     public ClusterReply change(UnaryOperator<Element> request) {
         Element document = document();
         return change(document, request.apply(document));
     }
 
     /// Writes the configuration of `changed`, once that breaks no migration. Refuses it if the [Patience] ends before that.
+    ///
+    /// @param basis the CIB from which `changed` was derived
     public ClusterReply change(Element basis, Element changed) {
         if (CibValues.hasSameConfiguration(basis, changed)) return changeAtOnce(basis, changed);
         Optional<Danger> danger = danger(changed);
@@ -191,7 +200,7 @@ public final class OperatedCluster {
         return new UnfinishedMigrations(snapshot()).endangers(changed);
     }
 
-    /// Waits until there is no [#danger], and returns whether that is so.
+    /// Waits until there is no [#danger]. Returns false if the [Patience] ends first.
     boolean awaitMigrations(Element changed) {
         var known = new IdentityHashMap<Element, Progress>();
         return patience.await(now -> {

@@ -28,10 +28,11 @@ public final class ProgressWatcher {
     private final Consumer<Event> listener;
     private final RequestScope scope = new RequestScope();
     private final Map<String, FailedCheck> failedChecks = new LinkedHashMap<>();
+    /// The VMs that were started again after their service check had failed.
     private final Set<String> restarted = new HashSet<>();
-    private int reported;
+    private int reportedEventCount;
     private Instant lastNews;
-    private String awaited = "";
+    private String lastWaitingText = "";
     private List<LeftoverDomain> leftovers = List.of();
 
     /// @param listener receives the events from now on, as far as they are in [#scope]
@@ -39,7 +40,7 @@ public final class ProgressWatcher {
         this.cluster = cluster;
         this.listener = listener;
         this.lastNews = cluster.now();
-        this.reported = cluster.eventsAfter(0).size();
+        this.reportedEventCount = cluster.eventsAfter(0).size();
     }
 
     public RequestScope scope() {
@@ -70,6 +71,7 @@ public final class ProgressWatcher {
             }
             reportLeftovers();
             reportEvents();
+            // A follow-up change gives the cluster new work, so the goal must be tested again.
             boolean isOver = !isChanged && !(progress instanceof Progress.UnderWay);
             if (isOver) return progress;
             if (cluster.now().isAfter(deadline)) return new Progress.UnderWay(lastNote);
@@ -113,6 +115,7 @@ public final class ProgressWatcher {
         return List.copyOf(sentences.values());
     }
 
+    /// Records the failed service checks, and the restarts after them, for [#failedChecks(boolean)].
     private void follow(ClusterEvent event) {
         if (event instanceof ClusterEvent.CheckFailed(var check))
             failedChecks.put(check.resource(), check);
@@ -121,6 +124,7 @@ public final class ProgressWatcher {
                 && failedChecks.get(vm).occasion() != FailedCheck.Occasion.START) restarted.add(vm);
     }
 
+    /// Announces each leftover of a failed migration once, when a host first reports it.
     private void reportLeftovers() {
         List<LeftoverDomain> known = leftovers;
         leftovers = cluster.cluster().leftoverDomains().orElse(known);
@@ -129,8 +133,8 @@ public final class ProgressWatcher {
     }
 
     private void reportEvents() {
-        var events = cluster.eventsAfter(reported);
-        reported += events.size();
+        var events = cluster.eventsAfter(reportedEventCount);
+        reportedEventCount += events.size();
         for (Event event : events)
             if (event.source().map(scope::follow).orElse(true)) {
                 lastNews = cluster.now();
@@ -142,8 +146,8 @@ public final class ProgressWatcher {
     private void reportWaiting() {
         if (cluster.now().isBefore(lastNews.plus(LONGEST_SILENCE))) return;
         lastNews = cluster.now();
-        String now = WaitingText.of(cluster.view()).orElse(awaited);
-        if (!now.equals(awaited)) cluster.announce(now);
-        awaited = now;
+        String now = WaitingText.of(cluster.view()).orElse(lastWaitingText);
+        if (!now.equals(lastWaitingText)) cluster.announce(now);
+        lastWaitingText = now;
     }
 }

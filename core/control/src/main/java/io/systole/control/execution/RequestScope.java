@@ -71,7 +71,8 @@ public final class RequestScope {
                 .toList();
     }
 
-    /// Returns whether to report the event. Events must be passed in their order. An event of a host is always reported.
+    /// Returns whether to report the event. An event of a host is always reported. A resource that comes to or leaves a
+    /// host of the scope is added to the scope, so events must be passed in their order.
     boolean follow(ClusterEvent event) {
         if (!(event instanceof ClusterEvent.OfResource it)) return true;
         if (resources.isEmpty() && hosts.isEmpty()) return true;

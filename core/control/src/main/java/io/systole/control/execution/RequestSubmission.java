@@ -18,6 +18,8 @@ public final class RequestSubmission {
 
     private RequestSubmission() {}
 
+    /// A request with its plan.
+    ///
     /// @param refusal why the request can't have its effect
     public record Checked(Request request, ChangePlan plan, Optional<String> refusal) {}
 
@@ -38,12 +40,19 @@ public final class RequestSubmission {
     /// The reason why a request has changed nothing.
     public record Rejection(Kind kind, String sentence) {
         public enum Kind {
+            /// The plan shows that the request would not work, or would do harm.
             HOPELESS,
+            /// The cluster has rejected the change of the CIB.
             REFUSED_BY_CLUSTER,
+            /// Others have changed the configuration during each attempt.
             BUSY
         }
     }
 
+    /// Plans the request and writes it to the CIB. It is planned again whenever the plan may be out of date: after a wait
+    /// for migrations, after a question to the operator, and after a concurrent change of the configuration.
+    ///
+    /// @return empty if the change was written, or if there was nothing left to change
     public static Optional<Rejection> submit(
             OperatedCluster cluster, Request request, Optional<String> reason, Requester requester)
             throws InterruptedException {
@@ -69,6 +78,7 @@ public final class RequestSubmission {
             if (danger.isPresent()) {
                 if (!cluster.awaitMigrations(plan.changed()))
                     return danger.map(it -> new Rejection(Kind.HOPELESS, it.refusal() + "."));
+                // A wait does not count as an attempt.
                 attempt--;
                 continue;
             }

@@ -39,10 +39,10 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
                 byResource.computeIfAbsent(step.resource(), _ -> new ArrayList<>()).add(step);
 
         var steps = new ArrayList<PlannedStep>();
-        byResource.forEach((resource, its) ->
+        byResource.forEach((resource, ownSteps) ->
                 step(
                                 resource,
-                                its,
+                                ownSteps,
                                 schedule.explanation().why(resource),
                                 cluster,
                                 begins,
@@ -65,17 +65,19 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
         return new PlannedTransition(List.copyOf(steps), outages, ends);
     }
 
+    /// Merges the operations of one resource into one step: a live migration, a restart, a start or a stop. Returns empty
+    /// if the resource has none of these.
     private static Optional<PlannedStep> step(
             String resource,
-            List<TimedStep> its,
+            List<TimedStep> ownSteps,
             List<Why> reasons,
             Snapshot cluster,
             Duration begins,
             boolean isFailing) {
-        Optional<TimedStep> departure = find(its, Task.MIGRATE_TO);
-        Optional<TimedStep> arrival = find(its, Task.MIGRATE_FROM);
-        Optional<TimedStep> stop = find(its, Task.STOP);
-        Optional<TimedStep> start = find(its, Task.START);
+        Optional<TimedStep> departure = find(ownSteps, Task.MIGRATE_TO);
+        Optional<TimedStep> arrival = find(ownSteps, Task.MIGRATE_FROM);
+        Optional<TimedStep> stop = find(ownSteps, Task.STOP);
+        Optional<TimedStep> start = find(ownSteps, Task.START);
         boolean isLive = departure.isPresent() || arrival.isPresent();
         Optional<TimedStep> first = isLive ? departure.or(() -> arrival) : stop.or(() -> start);
         Optional<TimedStep> last = isLive ? arrival.or(() -> departure) : start.or(() -> stop);
@@ -120,11 +122,11 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
         return new NodeName(step.step().target().orElseThrow().name());
     }
 
-    private static PlannedOutage outage(Outage outage, Optional<Fix> fix, List<TimedStep> its) {
-        Optional<Duration> began = find(its, Task.STOP).map(TimedStep::begins);
+    private static PlannedOutage outage(Outage outage, Optional<Fix> fix, List<TimedStep> ownSteps) {
+        Optional<Duration> began = find(ownSteps, Task.STOP).map(TimedStep::begins);
         Optional<Long> seconds =
                 outage.to()
-                        .flatMap(_ -> find(its, Task.START))
+                        .flatMap(_ -> find(ownSteps, Task.START))
                         .map(start -> start.ends().minus(began.orElse(Duration.ZERO)).toSeconds());
         return new PlannedOutage(
                 outage.resource(),

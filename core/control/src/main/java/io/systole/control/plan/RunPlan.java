@@ -46,7 +46,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         var turns = new ArrayList<Turn>();
         Snapshot state = cluster.afterRunningWork();
         for (NodeName host : hosts) {
-            if (!turns.isEmpty()) state = after(turns.getLast().refill(), turns.getLast().host());
+            if (!turns.isEmpty()) state = afterTurn(turns.getLast().refill(), turns.getLast().host());
             ChangePlan drain =
                     ChangePlan.of(state, Request.drain(host), Optional.empty(), isForced);
             turns.add(new Turn(host, drain, refill(state.with(drain.changed()), host)));
@@ -65,15 +65,17 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         NodeName host = current.get();
         Snapshot back =
                 CibValues.isOnline(cluster.document(), host) ? cluster : cluster.withJoined(host);
-        return of(after(refill(back, host), host), hosts, isForced);
+        return of(afterTurn(refill(back, host), host), hosts, isForced);
     }
 
+    /// Plans the undrain of a host, from the state in which its drain is complete.
     private static ChangePlan refill(Snapshot draining, NodeName host) {
         return ChangePlan.of(
                 draining.afterRunningWork().atRest(), new UndrainHosts(List.of(host), false));
     }
 
-    private static Snapshot after(ChangePlan refill, NodeName host) {
+    /// Returns the simulated state after a host's turn: its resources are back, and the rules that moved them are removed.
+    private static Snapshot afterTurn(ChangePlan refill, NodeName host) {
         Snapshot refilled = refill.before().with(refill.changed()).atRest();
         Element document = refilled.document();
         for (String resource : Drain.ran(document, host))
@@ -102,6 +104,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .or(() -> DrainForecast.quorum(drain, host).stream().findFirst());
     }
 
+    /// Returns the plan as text: each drain, each refill that has outages, and then the warnings.
     public List<String> lines(Display display) {
         var lines = new ArrayList<String>();
         for (Turn turn : turns) {
@@ -137,6 +140,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         return lines;
     }
 
+    /// Returns a report of each host's drain.
     public List<PlanReport> reports() {
         return turns.stream()
                 .map(it -> PlanReport.of(it.drain().before(), WhatIf.of(Request.drain(it.host()))))

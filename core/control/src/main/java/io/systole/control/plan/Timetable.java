@@ -29,6 +29,7 @@ record Timetable(List<TimedStep> steps, Duration takes) {
 
     private static final Duration FENCING = Duration.ofSeconds(15);
 
+    /// Plays the transition on a simulated clock. Each step begins as soon as its order and the limit on migrations allow.
     static Timetable of(TransitionGraph graph, UsualDurations usual) {
         var run = TransitionRun.of(graph);
         var limit = MigrationLimit.of(graph);

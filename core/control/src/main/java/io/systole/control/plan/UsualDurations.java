@@ -15,10 +15,10 @@ import java.util.Set;
 /// Estimates for a [Timetable] how long operations take: the longest duration in the hosts' histories, or else a default.
 final class UsualDurations {
     private static final Duration MIGRATION = Duration.ofSeconds(30);
-    private static final Duration START = Duration.ofSeconds(15);
-    private static final Duration STOP = Duration.ofSeconds(25);
-    private static final Duration SERVICE = Duration.ofSeconds(2);
-    private static final Duration SHORT = Duration.ofSeconds(1);
+    private static final Duration VM_START = Duration.ofSeconds(15);
+    private static final Duration VM_STOP = Duration.ofSeconds(25);
+    private static final Duration NON_VM_START_OR_STOP = Duration.ofSeconds(2);
+    private static final Duration OTHER_OPERATION = Duration.ofSeconds(1);
 
     private record Operation(String resource, TaskName task) {}
 
@@ -44,8 +44,8 @@ final class UsualDurations {
         Duration known = recorded.get(new Operation(resource, task));
         if (known != null) return known;
         if (task.equals(Task.MIGRATE_TO)) return MIGRATION;
-        if (!task.equals(Task.START) && !task.equals(Task.STOP)) return SHORT;
-        if (!vms.contains(resource)) return SERVICE;
-        return task.equals(Task.START) ? START : STOP;
+        if (!task.equals(Task.START) && !task.equals(Task.STOP)) return OTHER_OPERATION;
+        if (!vms.contains(resource)) return NON_VM_START_OR_STOP;
+        return task.equals(Task.START) ? VM_START : VM_STOP;
     }
 }

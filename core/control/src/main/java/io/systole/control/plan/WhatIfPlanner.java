@@ -56,7 +56,9 @@ final class WhatIfPlanner {
     private final Snapshot before;
     private final WhatIf whatIf;
     private final List<Request> accepted = new ArrayList<>();
+    /// The moves that would be refused. They are not simulated.
     private final List<Blocker> refused = new ArrayList<>();
+    /// A sentence for each request about a resource that has nothing to change.
     private final List<String> objections = new ArrayList<>();
 
     /// The primitives that are not cloned. The report has steps only for these.
@@ -64,7 +66,8 @@ final class WhatIfPlanner {
 
     private final List<PlannedStep> steps = new ArrayList<>();
     private final List<PlannedOutage> outages = new ArrayList<>();
-    private Duration now = Duration.ZERO;
+    /// The simulated time since the requests were made.
+    private Duration elapsed = Duration.ZERO;
     private boolean isPlannedOutage;
 
     WhatIfPlanner(Snapshot before, WhatIf whatIf) {
@@ -101,12 +104,13 @@ final class WhatIfPlanner {
         return request instanceof MigrateResource || request instanceof RelocateResource;
     }
 
+    /// Simulates one transition after the other, and skips ahead to the retry of a failed migration. Call this only once.
     PlanReport make() {
         var possible = new WhatIf(accepted, whatIf.lost(), whatIf.failedMigrations());
         Snapshot cluster = possible.in(before).afterRunningWork();
         boolean isChange = !CibValues.hasSameConfiguration(before.document(), cluster.document());
         Schedule schedule = cluster.schedule();
-        var first = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
+        var firstPlan = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
         // TransitionForecast can't be used: between the transitions migrations fail, time passes
         // and requests end.
         for (int round = 0; round < TransitionForecast.MAX_TRANSITIONS; round++) {
@@ -115,17 +119,17 @@ final class WhatIfPlanner {
                 Set<String> failing = yetToFail();
                 add(schedule, cluster, failing);
                 Cib after = Simulation.after(schedule, WhatIf.failures(cluster.hosts(), failing));
-                cluster = later(withoutStops(after.root()));
+                cluster = atElapsedTime(withoutStops(after.root()));
             } else if (retry.isPresent()) {
-                now = Duration.between(before.now(), retry.get());
-                cluster = later(cluster.document());
+                elapsed = Duration.between(before.now(), retry.get());
+                cluster = atElapsedTime(cluster.document());
             } else break;
             schedule = cluster.schedule();
         }
         List<AdvisedAnswer<HeldResource>> stays = Advisor.stays(schedule);
         var blockers = new ArrayList<>(refused);
         stays.forEach(it -> blockers.add(blocker(it)));
-        for (UncertainVm it : first.blockingDoubts())
+        for (UncertainVm it : firstPlan.blockingDoubts())
             if (blockers.stream().noneMatch(known -> known.vm().equals(it.resource())))
                 blockers.add(
                         new Blocker(
@@ -138,23 +142,23 @@ final class WhatIfPlanner {
         var view = ClusterView.atRest(cluster);
         return new PlanReport(
                 verdict(!blockers.isEmpty() || !refusals.isEmpty(), isChange),
-                summary(first.impact().doubts().size()),
-                now.toSeconds(),
+                summary(firstPlan.impact().doubts().size()),
+                elapsed.toSeconds(),
                 List.copyOf(steps),
-                outages.stream().map(this::complete).toList(),
+                outages.stream().map(this::withDowntime).toList(),
                 List.copyOf(blockers),
                 refusals,
                 cancelled(),
-                first.overriddenPins().stream().map(ChangePlan.OverriddenPin::resource).toList(),
+                firstPlan.overriddenPins().stream().map(ChangePlan.OverriddenPin::resource).toList(),
                 Stream.concat(
                                 objections.stream(),
                                 accepted.stream()
                                         .flatMap(request ->
-                                                new ChangePlanText(first).notes(request).stream()))
+                                                new ChangePlanText(firstPlan).notes(request).stream()))
                         .distinct()
                         .toList(),
                 accepted.stream().anyMatch(RestoreConfiguration.class::isInstance)
-                        ? ConfigurationDifference.between(before.document(), first.changed())
+                        ? ConfigurationDifference.between(before.document(), firstPlan.changed())
                         : List.of(),
                 whatIf.requests().isEmpty()
                         ? Optional.empty()
@@ -180,8 +184,8 @@ final class WhatIfPlanner {
 
     // ---- Transitions.
 
-    private Snapshot later(Element document) {
-        return new Snapshot(document, before.now().plus(now), before.choice(), before.reports());
+    private Snapshot atElapsedTime(Element document) {
+        return new Snapshot(document, before.now().plus(elapsed), before.choice(), before.reports());
     }
 
     /// Removes the temporary stop of each [Restart], so that the stopped resource may start again.
@@ -193,12 +197,14 @@ final class WhatIfPlanner {
         return changed;
     }
 
+    /// Returns the resources whose simulated failure is still to come. Only the first migration of each fails.
     private Set<String> yetToFail() {
         var failing = new HashSet<>(whatIf.failedMigrations());
         for (PlannedStep step : steps) if (step.fails()) failing.remove(step.vm());
         return failing;
     }
 
+    /// Returns whether a VM whose migration has failed still waits for its next attempt.
     private boolean isAnyToRetry() {
         return steps.stream()
                 .filter(PlannedStep::fails)
@@ -216,10 +222,11 @@ final class WhatIfPlanner {
                                 && NameLookup.parts(before.document(), resource).contains(vm));
     }
 
+    /// Adds the steps and outages of one transition, and advances the simulated time to its end.
     private void add(Schedule schedule, Snapshot cluster, Set<String> failing) {
         AdvisedImpact impact = impact(schedule, cluster);
         var transition =
-                PlannedTransition.of(schedule, impact, cluster, now, unclonedPrimitives, failing);
+                PlannedTransition.of(schedule, impact, cluster, elapsed, unclonedPrimitives, failing);
         // A failure ends a transition. Steps that had not begun by then are planned again.
         for (PlannedStep step : transition.steps())
             steps.removeIf(old -> !old.fails() && isSame(old.vm(), old.from(), step));
@@ -229,15 +236,17 @@ final class WhatIfPlanner {
                     old -> old.vm().equals(outage.vm()) && old.from().equals(outage.from()));
         outages.addAll(transition.outages());
         isPlannedOutage |= impact.report().outages().stream().anyMatch(Outage::isPlanned);
-        now = transition.ends();
+        elapsed = transition.ends();
     }
 
     private static boolean isSame(String vm, Optional<NodeName> from, PlannedStep step) {
         return step.vm().equals(vm) && step.from().isPresent() && step.from().equals(from);
     }
 
+    /// Returns what a transition interrupts, with fixes. The first one also has the resources that went down with the lost
+    /// hosts. A requested stop gets no fixes, because the only fix would be to withdraw the request.
     private AdvisedImpact impact(Schedule schedule, Snapshot cluster) {
-        boolean isFirst = now.isZero() && steps.isEmpty();
+        boolean isFirst = elapsed.isZero() && steps.isEmpty();
         ImpactReport impact =
                 isFirst && !whatIf.lost().isEmpty()
                         ? LossSimulation.impact(schedule, before.observe())
@@ -298,7 +307,7 @@ final class WhatIfPlanner {
     }
 
     /// Fills in the downtime of a resource that starts again in a later transition.
-    private PlannedOutage complete(PlannedOutage outage) {
+    private PlannedOutage withDowntime(PlannedOutage outage) {
         if (outage.seconds().isPresent() || outage.to().isEmpty()) return outage;
         Optional<PlannedStep> stop = find(outage.vm(), Manner.STOP);
         Optional<Long> seconds =

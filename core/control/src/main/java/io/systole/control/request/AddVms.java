@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /// so adopts a guest where it runs.
 ///
 /// @param resources the ids of `vms`, and of the requested VMs that an earlier command has already added
-/// @param isStopped the guests that don't run stay stopped
+/// @param isStopped whether the guests that don't run yet stay stopped
 /// @param remarks   what happens to the files, as sentences
 public record AddVms(
         List<String> resources, List<NewVm> vms, boolean isStopped, List<String> remarks)
@@ -55,6 +55,8 @@ public record AddVms(
         return changed;
     }
 
+    /// Adds a history in which a probe has found the VM running on its host. The digest matches the parameters, so that the
+    /// scheduler sees no change that would need a restart.
     private static Element withProbe(Element document, NewVm vm, Map<String, String> parameters) {
         String digest = ParameterDigest.of(ParameterDigest.parametersAmong(parameters, false));
         Element probe =
@@ -121,6 +123,7 @@ public record AddVms(
         return notes;
     }
 
+    /// Refuses the request if the cluster would start a running guest a second time, or stop it.
     @Override
     public Optional<String> refusal(ChangePlan plan) {
         List<String> running =

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /// Builds the notes and refusals of a [ChangePlan] for the migrations that a backup or a block job holds up.
 record AwaitedDiskJobs(ChangePlan plan) {
-    private List<VmFinding> jobs() {
+    /// Returns the jobs of the VMs that the plan migrates away from the job's host.
+    private List<VmFinding> delayingJobs() {
         return plan.before().reports().prechecks().findings().stream()
                 .filter(it -> it.kind() == VmFinding.Kind.DISK_JOB && leaves(it, plan.impact()))
                 .toList();
@@ -25,22 +26,23 @@ record AwaitedDiskJobs(ChangePlan plan) {
     }
 
     Stream<String> notes() {
-        return jobs().stream().map(it -> it.sentence() + " " + it.advice());
+        return delayingJobs().stream().map(it -> it.sentence() + " " + it.advice());
     }
 
-    /// Refuses `systole migrate`, whose rule would expire during a long backup. A drain waits instead.
+    /// Refuses `systole migrate`, whose rule would expire during a long backup. A drain waits instead. A migration that is
+    /// due even without the request is no reason to refuse it.
     Optional<String> refusal(Request request) {
-        if (!(request instanceof MigrateResource) || jobs().isEmpty()) return Optional.empty();
+        if (!(request instanceof MigrateResource) || delayingJobs().isEmpty()) return Optional.empty();
         ImpactReport anyway = plan.before().afterRunningWork().schedule().impact();
         return refusal(
-                jobs().stream().filter(it -> !leaves(it, anyway)), "Repeat the command then.");
+                delayingJobs().stream().filter(it -> !leaves(it, anyway)), "Repeat the command then.");
     }
 
     /// Refuses any migration if the scheduler would not wait for the job. Under `pacemaker` the failed attempt restarts the VM.
     Optional<String> refusalWithoutWaiting() {
         return plan.before().policy().has(Behavior.AWAIT_DISK_JOBS)
                 ? Optional.empty()
-                : refusal(jobs().stream(), "Repeat the command then. To try anyway, add --force.");
+                : refusal(delayingJobs().stream(), "Repeat the command then. To try anyway, add --force.");
     }
 
     private static Optional<String> refusal(Stream<VmFinding> jobs, String nextStep) {

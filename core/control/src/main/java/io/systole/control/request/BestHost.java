@@ -25,6 +25,8 @@ public final class BestHost {
                 .min(Comparator.comparingInt(request -> disturbance(cluster, request)));
     }
 
+    /// Returns the cost of a request. Outages decide, and the number of migrations only breaks ties. A refused request is
+    /// last.
     private static int disturbance(Snapshot cluster, Request request) {
         ChangePlan plan = ChangePlan.of(cluster, request);
         if (request.refusal(plan).isPresent()) return Integer.MAX_VALUE;

@@ -43,22 +43,24 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
 
     @Override
     public Element in(Element document, Instant now) {
-        return MaintenanceRun.withoutReturn(cancelled(document, now), movable(document));
+        // A maintenance run must not move the resource back at its end either.
+        return MaintenanceRun.withoutReturn(cancelled(document, now), movableUnit(document));
     }
 
     private Element cancelled(Element document, Instant now) {
         Optional<NodeName> drained = source(document).filter(it -> Drain.isOn(document, it));
         if (drained.isPresent())
             return Drain.cancel(
-                    MigrationRule.end(document, movable(document)),
+                    MigrationRule.end(document, movableUnit(document)),
                     drained.get(),
                     NameLookup.parts(document, resource));
         // A queued migration may begin before the change arrives.
         return source(document)
-                .map(it -> MigrationRule.begin(document, movable(document), it, now))
+                .map(it -> MigrationRule.begin(document, movableUnit(document), it, now))
                 .orElse(document);
     }
 
+    /// There is something to cancel if a migration runs, is due because of a drain or a request, or may run without a record.
     @Override
     public Optional<String> objection(Element document) {
         boolean isLeaving =
@@ -69,12 +71,12 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                                                 .containsAll(NameLookup.parts(document, resource)))
                         .isPresent();
         boolean isRequested =
-                MigrationRule.isUnderWay(document, movable(document))
+                MigrationRule.isUnderWay(document, movableUnit(document))
                         && source(document).isPresent();
-        return running(document).isPresent()
+        return runningDeparture(document).isPresent()
                         || isLeaving
                         || isRequested
-                        || hidden(document).findAny().isPresent()
+                        || hiddenMigrations(document).findAny().isPresent()
                 ? Optional.empty()
                 : Optional.of(resource + " is not being migrated.");
     }
@@ -83,13 +85,15 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
     public Optional<String> refusal(ChangePlan plan) {
         Snapshot cluster = plan.before();
         Element document = cluster.document();
-        Optional<String> obstacle = running(document).flatMap(it -> obstacle(it, plan));
+        Optional<String> obstacle = runningDeparture(document).flatMap(it -> obstacle(it, plan));
         Optional<Hidden> hidden = possiblyCopying(cluster);
         if (hidden.isPresent()) {
             String vm = hidden.get().vm();
             NodeName host = hidden.get().host();
             Optional<GuestKind> kind =
                     cluster.observe().guestKind(vm).filter(it -> it.has(GuestCapability.ABORT));
+            // Without a record, systoled can abort a migration only on the DC. Elsewhere the
+            // operator must do it.
             if (kind.isPresent() && !AbortPolicy.mayBeHiddenOn(host, vm, document))
                 return Optional.of(
                         "The new DC can't see whether %s is migrating. If it is, end that %s."
@@ -120,7 +124,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
     /// operation has reported a result since.
     private record Hidden(String vm, NodeName host) {}
 
-    private Stream<Hidden> hidden(Element document) {
+    private Stream<Hidden> hiddenMigrations(Element document) {
         var histories = OperationHistories.of(document);
         return NameLookup.parts(document, resource).stream()
                 .flatMap(vm ->
@@ -129,13 +133,14 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                         HiddenOperation.isPossible(histories.entries(it.host().value(), it.vm())));
     }
 
+    /// Returns a [Hidden] VM that the scheduler, too, considers to be possibly migrating.
     private Optional<Hidden> possiblyCopying(Snapshot cluster) {
         List<String> copying =
                 cluster.observe().primitives().stream()
                         .filter(it -> it.migration() instanceof MigrationState.PossiblyCopying)
                         .map(PrimitiveState::id)
                         .toList();
-        return hidden(cluster.document()).filter(it -> copying.contains(it.vm())).findFirst();
+        return hiddenMigrations(cluster.document()).filter(it -> copying.contains(it.vm())).findFirst();
     }
 
     private Optional<String> obstacle(RecordedMigration attempt, ChangePlan plan) {
@@ -156,7 +161,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                 ? Optional.empty()
                 : Optional.of(
                         "it is pinned. Run `systole unpin %s` first"
-                                .formatted(movable(plan.changed())));
+                                .formatted(movableUnit(plan.changed())));
     }
 
     @Override
@@ -164,7 +169,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         Element document = view.document();
         Optional<Progress> inDoubt = Progress.ofDoubt(view, resource);
         if (inDoubt.isPresent()) return inDoubt.get();
-        if (MigrationRule.isUnderWay(document, movable(document)) || !view.isSettled(resource))
+        if (MigrationRule.isUnderWay(document, movableUnit(document)) || !view.isSettled(resource))
             return new Progress.UnderWay("");
         Optional<NodeName> host = source(document);
         if (origin.isPresent() && host.isPresent() && !host.equals(origin))
@@ -191,8 +196,9 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                 .formatted(resource);
     }
 
+    /// Returns the source of the running migration, or else the only host on which the resource is active.
     private Optional<NodeName> source(Element document) {
-        return running(document)
+        return runningDeparture(document)
                 .map(it -> new NodeName(it.source()))
                 .or(() ->
                         Optional.of(ActiveOnHost.hosts(document, resource))
@@ -200,7 +206,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                                 .map(List::getFirst));
     }
 
-    private Optional<RecordedMigration> running(Element document) {
+    private Optional<RecordedMigration> runningDeparture(Element document) {
         List<String> parts = NameLookup.parts(document, resource);
         return OperationHistories.of(document).migrations().stream()
                 .filter(it -> it.isDeparture() && it.isPending() && parts.contains(it.resource()))
@@ -208,7 +214,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
     }
 
     /// Returns the resource itself, or its group.
-    private String movable(Element document) {
+    private String movableUnit(Element document) {
         return NameLookup.movable(document).stream()
                 .filter(it -> NameLookup.parts(document, it).contains(resource))
                 .findFirst()

@@ -40,10 +40,12 @@ import java.util.stream.Stream;
 /// @param before  the cluster without the change
 /// @param changed the CIB with the change
 /// @param impact  what moves and what is interrupted
+/// @param schedule the scheduler's decision for the changed CIB
 public record ChangePlan(Snapshot before, Element changed, Schedule schedule, ImpactReport impact) {
     /// In order of severity.
     public enum Verdict {
         NOTHING,
+        /// The change interrupts nothing.
         LIVE,
         OUTAGE,
         BLOCKED
@@ -86,6 +88,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 request.stopped()
                         .map(resource -> RequestedStop.of(after, resource, schedule.impact()))
                         .orElseGet(schedule::impact);
+        // The scheduler would finish a cancelled migration, so it is taken out of the impact.
         List<String> aborted =
                 cancelled(before, changed)
                         .filter(it -> isSupervised(it, before))
@@ -140,12 +143,13 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return cluster.reports().prechecks().boot(migration.source()).isPresent();
     }
 
-    /// Returns the cluster with the change, before its transition. Like the plan, it assumes that backups, block jobs and migrations have ended.
+    /// Returns the cluster with the change, before its transition. Like the plan, it assumes that backups, block jobs and
+    /// migrations have ended.
     public Snapshot after() {
         return before.with(changed).afterRunningWork();
     }
 
-    /// Returns the reported defects that prevent a requested move.
+    /// Returns the reported defects of the target, such as a missing disk, that prevent a requested move.
     List<MigrationProblem> defectsOfMove(String resource, NodeName target) {
         List<String> parts = NameLookup.parts(changed, resource);
         boolean applies =
@@ -274,6 +278,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .or(() -> isForced ? Optional.empty() : new AwaitedDiskJobs(this).refusal(request));
     }
 
+    /// Appends to the refusal of a drain the defects of other hosts that keep its VMs from leaving.
     public String withDefects(String refusal, DrainHosts drain) {
         List<MigrationProblem> defects = drain.defects(this);
         return defects.isEmpty() ? refusal : refusal + "\n" + RefusalReasons.ofDefects(defects);
@@ -296,12 +301,12 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     private static Map<String, NodeName> starts(Schedule plan) {
-        Set<String> single = plan.input().cib().resources().unclonedPrimitives();
+        Set<String> uncloned = plan.input().cib().resources().unclonedPrimitives();
         var starts = new LinkedHashMap<String, NodeName>();
         for (ResourceChange it : plan.explanation().summary().changes())
             if (it.verb() == ResourceChange.Verb.START
                     && !it.blocked()
-                    && single.contains(it.resource()))
+                    && uncloned.contains(it.resource()))
                 it.to().ifPresent(host -> starts.put(it.resource(), host));
         return starts;
     }

@@ -25,6 +25,7 @@ public record Depend(String resource, String on, Variant variant) implements Dep
         FULL,
         /// A mandatory ordering with `symmetrical="false"`.
         START_ONLY,
+        /// No ordering: the request removes the dependency.
         NONE;
 
         public static Variant of(boolean isStartOnly, boolean isRemoved) {
@@ -41,21 +42,21 @@ public record Depend(String resource, String on, Variant variant) implements Dep
     public Element in(Element document, Instant now) {
         var graph = DependencyRequest.graph(document);
         if (isMet(graph) || obstacle(graph).isPresent()) return document;
-        List<String> own =
-                present(graph).stream()
+        List<String> replacedIds =
+                existingOrderings(graph).stream()
                         .map(Ordering::id)
                         .filter(id -> !isShared(graph, id))
                         .toList();
         return CibValues.changingConstraints(
                 document,
                 list -> {
-                    Element rest = TreeEdit.without(list, it -> own.contains(it.id()));
+                    Element rest = TreeEdit.without(list, it -> replacedIds.contains(it.id()));
                     if (variant == Variant.NONE) return rest;
                     // Reuse an existing ordering that names `on` directly, so that it keeps its id,
                     // its actions and its `on-move`.
                     var orderings = new ArrayList<>(list.children());
                     orderings.removeIf(
-                            it -> !own.contains(it.id()) || !it.attribute("first", "").equals(on));
+                            it -> !replacedIds.contains(it.id()) || !it.attribute("first", "").equals(on));
                     if (orderings.isEmpty()) {
                         String id =
                                 CibValues.unusedIds(document)
@@ -75,7 +76,7 @@ public record Depend(String resource, String on, Variant variant) implements Dep
                 });
     }
 
-    private List<Ordering> present(DependencyGraph graph) {
+    private List<Ordering> existingOrderings(DependencyGraph graph) {
         return graph.dependencies().starts().stream().filter(this::isBetween).toList();
     }
 
@@ -90,13 +91,14 @@ public record Depend(String resource, String on, Variant variant) implements Dep
                         it.id().equals(id) && it.ofStarts().filter(this::isBetween).isEmpty());
     }
 
+    /// Returns whether the configuration is as requested already.
     private boolean isMet(DependencyGraph graph) {
-        List<Ordering> binding = present(graph).stream().filter(graph::isBinding).toList();
+        List<Ordering> binding = existingOrderings(graph).stream().filter(graph::isBinding).toList();
         return switch (variant) {
             case FULL -> binding.stream().anyMatch(Ordering::symmetrical);
             case START_ONLY ->
                     !binding.isEmpty() && binding.stream().noneMatch(Ordering::symmetrical);
-            case NONE -> present(graph).isEmpty();
+            case NONE -> existingOrderings(graph).isEmpty();
         };
     }
 
@@ -109,10 +111,12 @@ public record Depend(String resource, String on, Variant variant) implements Dep
                         : "This dependency exists already.");
     }
 
+    /// Returns an obstacle if an ordering that has to go also applies to other resources, or if the new one would close a
+    /// cycle. Only `FULL` orders the stops, too, and so only `FULL` can close a cycle of stops.
     @Override
     public Optional<String> obstacle(DependencyGraph graph) {
         if (isMet(graph)) return Optional.empty();
-        for (Ordering it : present(graph)) {
+        for (Ordering it : existingOrderings(graph)) {
             boolean isInTheWay =
                     variant == Variant.NONE
                             || (variant == Variant.START_ONLY
@@ -153,7 +157,7 @@ public record Depend(String resource, String on, Variant variant) implements Dep
     public List<String> notes(ChangePlan plan) {
         if (refusal(plan).isPresent()) return List.of();
         var graph = DependencyRequest.graph(plan.changed());
-        var notes = new ArrayList<>(List.of(start(graph), failure(graph)));
+        var notes = new ArrayList<>(List.of(startNote(graph), failureNote(graph)));
         if (variant != Variant.NONE && ActiveOnHost.hosts(plan.changed(), on).isEmpty())
             notes.add(
                     "%s is not running. Until it does, %s can't be started or recovered."
@@ -165,7 +169,7 @@ public record Depend(String resource, String on, Variant variant) implements Dep
         return notes;
     }
 
-    private String start(DependencyGraph graph) {
+    private String startNote(DependencyGraph graph) {
         return graph.path(resource, on, Effect.WAITS)
                 .map(path ->
                         variant == Variant.NONE
@@ -175,7 +179,7 @@ public record Depend(String resource, String on, Variant variant) implements Dep
                 .orElse("%s starts without waiting for %s.".formatted(resource, on));
     }
 
-    private String failure(DependencyGraph graph) {
+    private String failureNote(DependencyGraph graph) {
         String effect =
                 graph.path(resource, on, Effect.RESTARTS)
                         .map(path ->

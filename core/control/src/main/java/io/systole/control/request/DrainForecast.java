@@ -24,15 +24,16 @@ public final class DrainForecast {
     /// Returns why hosts can't be emptied, if that is certain.
     public static Optional<String> obstacles(ChangePlan plan, List<NodeName> hosts) {
         Snapshot cluster = plan.after();
+        // Simulate all transitions only if something may stay on its host.
         boolean mayStay =
                 !plan.impact().stays().isEmpty()
                         || !plan.blockingDoubts().isEmpty()
                         || cluster.observe().primitives().stream().anyMatch(it -> !it.managed());
         if (!mayStay) return Optional.empty();
-        var end = ClusterView.atRest(cluster.atRest());
+        var atRest = ClusterView.atRest(cluster.atRest());
         var obstacles = new ArrayList<String>();
         for (NodeName host : hosts)
-            if (end.host(host) instanceof HostState.Blocked blocked
+            if (atRest.host(host) instanceof HostState.Blocked blocked
                     && !blocked.awaitsRetry()
                     && !blocked.awaitsMigration())
                 obstacles.add(HostStateText.blocked(host, blocked));
@@ -96,6 +97,7 @@ public final class DrainForecast {
         return notes;
     }
 
+    /// Returns the progress of a drain. It counts as blocked only when no host is still emptying or worth waiting for.
     static Progress progress(ClusterView view, List<NodeName> hosts) {
         var ready = new ArrayList<String>();
         var blocked = new ArrayList<String>();

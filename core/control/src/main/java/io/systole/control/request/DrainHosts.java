@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /// The request of `systole drain`, which empties hosts.
 ///
-/// @param isPartly moves what can leave even if the hosts can't be emptied
+/// @param isPartly `--partly`: moves what can leave, even if the hosts can't be emptied
 public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean isPartly)
         implements Request {
 
@@ -45,6 +45,7 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         return "%s\nTo move the other VMs anyway: %s --partly".formatted(refusal, command());
     }
 
+    /// Replaces the reasons why resources stay, which the plan has shown, by the names of these resources.
     @Override
     public String besidePlan(ChangePlan plan, String refusal) {
         var stays = plan.impact().stays().stream().filter(it -> hosts.contains(it.node())).toList();
@@ -72,6 +73,7 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         return DrainForecast.quorum(plan, hosts);
     }
 
+    /// Begins the drains. Repeating a drain keeps its record, and lets the VMs with a cancelled migration leave after all.
     @Override
     public Element in(Element document, Instant now) {
         Element changed = document;

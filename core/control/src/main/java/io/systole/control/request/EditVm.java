@@ -21,6 +21,7 @@ import java.util.Optional;
 /// @param storage the resources that provide the VM's new disks
 /// @param needsRestart false if the definition only adopts what the running guest already has
 /// @param remarks what happens to the files, as sentences
+/// @param pendingEdits the devices in which the running guest differs from the new definition until it is restarted
 public record EditVm(
         String vm,
         Definition definition,

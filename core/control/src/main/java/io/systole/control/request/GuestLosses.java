@@ -39,6 +39,8 @@ record GuestLosses(ChangePlan plan) {
                 .or(() -> Optional.ofNullable(plan.starts().get(vm)));
     }
 
+    /// Returns whether the plan loses the TPM state or UEFI variables that the finding is about. A volatile TPM is lost by
+    /// any stop. State that is not on shared storage is lost if the VM boots on a host that does not report having it.
     private boolean losesState(VmFinding finding) {
         if (!finding.kind().isOfState()) return false;
         if (finding.kind() == Kind.TPM_VOLATILE && stops(finding.resource())) return true;
@@ -56,12 +58,13 @@ record GuestLosses(ChangePlan plan) {
                 .formatted(finding.resource(), finding.describe());
     }
 
-    /// Returns the refusal of a plan that loses data. Consent to an interruption does not cover a loss of data.
+    /// Returns the refusal of a plan that loses data. Consent to an interruption does not cover a loss of data. A VM that
+    /// is stopped or started even without the request is no reason to refuse it.
     Optional<String> ofData() {
-        return ofState().or(this::ofOutdatedDisks);
+        return refusalForLostState().or(this::refusalForOutdatedDisks);
     }
 
-    private Optional<String> ofState() {
+    private Optional<String> refusalForLostState() {
         if (findings().noneMatch(this::losesState)) return Optional.empty();
         Set<String> anyway = plan.interruptedOrStartedAnyway();
         return refusal(
@@ -71,7 +74,7 @@ record GuestLosses(ChangePlan plan) {
                 OVERRIDE);
     }
 
-    private Optional<String> ofOutdatedDisks() {
+    private Optional<String> refusalForOutdatedDisks() {
         List<VmFinding> stopped =
                 VmFindings.of(plan.before()).stream()
                         .filter(it -> it.kind() == Kind.DISK_OUTDATED && stops(it.resource()))
@@ -105,6 +108,8 @@ record GuestLosses(ChangePlan plan) {
         return findings()
                 .flatMap(it -> {
                     if (losesState(it)) return Stream.of("Warning: " + loss(it));
+                    // An unsaved change matters if the VM stops; an obstacle to migration if it
+                    // migrates.
                     boolean matters =
                             it.kind().isUnsavedChange()
                                     ? stops(it.resource())

@@ -60,12 +60,12 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                         .findFirst()
                         .orElse("%s can't migrate live: %s".formatted(resource, outage.because()));
         var relocation = new RelocateResource(resource, target);
-        ChangePlan cold = ChangePlan.of(plan.before(), relocation);
-        if (cold.refusal(relocation, false).isPresent()) return cause + ".";
+        ChangePlan relocationPlan = ChangePlan.of(plan.before(), relocation);
+        if (relocationPlan.refusal(relocation, false).isPresent()) return cause + ".";
         return "%s.\nTo move it with an outage of %s: %s"
                 .formatted(
                         cause,
-                        NameList.and(cold.outages().stream().map(Outage::resource).toList()),
+                        NameList.and(relocationPlan.outages().stream().map(Outage::resource).toList()),
                         relocation.command());
     }
 
@@ -92,7 +92,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
         return plan.defectsOfMove(resource, target);
     }
 
-    /// Only a live migration is accepted.
+    /// Refuses the request unless the resource would migrate live to the target, and stay there afterwards.
     @Override
     public Optional<String> refusal(ChangePlan plan) {
         if (!defects(plan).isEmpty()) return Optional.of(RefusalReasons.ofDefects(defects(plan)));
@@ -100,11 +100,11 @@ public record MigrateResource(String resource, NodeName target) implements Resou
         var impact = plan.impact();
         for (Outage outage : impact.outages())
             if (parts.contains(outage.resource())) return Optional.of(notLive(plan, outage));
-        boolean comes =
+        boolean arrivesLive =
                 impact.live().stream()
                         .anyMatch(live ->
                                 parts.contains(live.resource()) && live.to().equals(target));
-        if (comes)
+        if (arrivesLive)
             return RefusalReasons.whyNotStaying(plan.after().afterTransition(), resource, target);
         // The changed CIB has no rule for the move, because the resource is pinned.
         if (!MigrationRule.isUnderWay(plan.changed(), resource))

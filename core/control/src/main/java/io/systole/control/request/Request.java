@@ -13,6 +13,9 @@ import java.util.Optional;
 /// An operator's request, such as a drain, a migration or a stop: a change of the CIB, and the state that it should lead to.
 ///
 /// A request changes nothing itself. [ChangePlan] computes its effects, and `RequestSubmission` writes it to the cluster.
+///
+/// Three methods can hold a request back. [#ready] makes it wait, an [#objection(Element)] means that there is nothing to
+/// do, and a [#refusal] means that it would not work or would do harm.
 public sealed interface Request
         permits DrainHosts,
                 UndrainHosts,

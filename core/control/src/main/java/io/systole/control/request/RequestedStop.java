@@ -18,12 +18,13 @@ import java.util.Optional;
 public final class RequestedStop {
     private final String resource;
     private final List<String> parts;
-    private final Optional<Schedule> next;
+    /// For a restart, the plan that follows the stop. It shows where the stopped resources start again.
+    private final Optional<Schedule> restartPlan;
 
     private RequestedStop(Snapshot changed, String resource) {
         this.resource = resource;
         this.parts = NameLookup.parts(changed.document(), resource);
-        this.next =
+        this.restartPlan =
                 Restart.isStopping(changed.document(), resource)
                         ? Optional.of(down(changed, resource).schedule())
                         : Optional.empty();
@@ -43,6 +44,7 @@ public final class RequestedStop {
         return down.with(Restart.end(down.document(), resource));
     }
 
+    /// Gives an outage that the stop causes its reason in the operator's terms, and the host of its restart.
     private ResourceImpact asRequested(ResourceImpact impact) {
         if (!(impact instanceof Outage outage) || !isPart(outage.root().resource())) return impact;
         boolean isItself = isPart(outage.resource());
@@ -64,7 +66,7 @@ public final class RequestedStop {
     }
 
     private Optional<NodeName> startsOn(String name) {
-        return next.stream()
+        return restartPlan.stream()
                 .flatMap(schedule -> schedule.explanation().choices(name).stream())
                 .filter(choice -> choice.resource().equals(name))
                 .flatMap(choice -> choice.place().stream())

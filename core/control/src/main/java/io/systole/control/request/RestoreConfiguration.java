@@ -54,6 +54,7 @@ public record RestoreConfiguration(String number, Element earlier, Element seen)
                             .formatted(number));
         var secrets = Secrets.of(now, earlier);
         var former = ConfiguredValues.of(plan.changed());
+        // Warn if the rollback changes a secret value, which is one that masking would alter.
         if (ConfiguredValues.of(now).entrySet().stream()
                 .anyMatch(it ->
                         !it.getValue().equals(former.getOrDefault(it.getKey(), it.getValue()))

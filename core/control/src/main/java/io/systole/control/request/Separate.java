@@ -26,15 +26,16 @@ import java.util.stream.Collectors;
 /// with a negative score: after `separate db web`, web gives way to db. The request also recognizes such colocations that other
 /// tools have written.
 public record Separate(List<String> resources, Variant variant) implements DependencyRequest {
-    /// Outweighs usual stickiness and preferences, but no pin.
+    /// The score for [Variant#IF_POSSIBLE]. It outweighs usual stickiness and preferences, but no pin.
     private static final Score PREFERENCE = new Score(-10_000);
 
     /// The maximum number of resources. The number of constraints grows with its square.
-    private static final int MOST = 32;
+    private static final int MAX_RESOURCES = 32;
 
     public enum Variant {
         IF_POSSIBLE,
         ALWAYS,
+        /// The request removes the separation.
         NONE;
 
         public static Variant of(boolean isAlways, boolean isRemoved) {
@@ -55,8 +56,8 @@ public record Separate(List<String> resources, Variant variant) implements Depen
 
     /// Returns an error message if too few or too many resources are named.
     public Optional<String> validationError() {
-        return resources.size() < 2 || resources.size() > MOST
-                ? Optional.of("Name between 2 and %d different VMs.".formatted(MOST))
+        return resources.size() < 2 || resources.size() > MAX_RESOURCES
+                ? Optional.of("Name between 2 and %d different VMs.".formatted(MAX_RESOURCES))
                 : Optional.empty();
     }
 
@@ -74,11 +75,11 @@ public record Separate(List<String> resources, Variant variant) implements Depen
         if (obstacle(graph).isPresent()) return document;
         Set<String> shared = shared(graph);
         Set<String> replaced =
-                present(graph).stream()
+                existingSeparations(graph).stream()
                         .filter(it -> variant(it) != variant && !shared.contains(it.id()))
                         .map(Colocation::id)
                         .collect(Collectors.toSet());
-        var kept = present(graph).stream().filter(it -> !replaced.contains(it.id())).toList();
+        var kept = existingSeparations(graph).stream().filter(it -> !replaced.contains(it.id())).toList();
         String score = (variant == Variant.ALWAYS ? Score.MINUS_INFINITY : PREFERENCE).toString();
         Element without =
                 CibValues.changingConstraints(
@@ -116,7 +117,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
 
     /// Returns the existing separations between the resources. A separation by rack or site counts only for a removal, so that it
     /// is never replaced by a separation by host.
-    private List<Colocation> present(DependencyGraph graph) {
+    private List<Colocation> existingSeparations(DependencyGraph graph) {
         return graph.dependencies().separations().stream()
                 .filter(it -> isAmong(it) && (variant == Variant.NONE || graph.isOfHosts(it)))
                 .toList();
@@ -134,7 +135,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
         return it.points().isMinusInfinity() ? Variant.ALWAYS : Variant.IF_POSSIBLE;
     }
 
-    /// The strictest of these colocations decides.
+    /// Returns how the colocations separate a pair. The strictest of them decides.
     private static Variant variant(Pair pair, List<Colocation> colocations) {
         var variants = colocations.stream().filter(pair::isOf).map(Separate::variant).toList();
         return Variant.of(variants.contains(Variant.ALWAYS), variants.isEmpty());
@@ -142,7 +143,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
 
     @Override
     public Optional<String> objection(Element document) {
-        List<Colocation> present = present(DependencyRequest.graph(document));
+        List<Colocation> present = existingSeparations(DependencyRequest.graph(document));
         if (pairs().stream().anyMatch(pair -> variant(pair, present) != variant))
             return Optional.empty();
         return Optional.of(
@@ -152,7 +153,9 @@ public record Separate(List<String> resources, Variant variant) implements Depen
     @Override
     public Optional<String> obstacle(DependencyGraph graph) {
         Set<String> shared = shared(graph);
-        for (Colocation it : present(graph))
+        // A constraint that other pairs share can't be weakened or removed. For ALWAYS it can stay,
+        // because a stricter one is added beside it.
+        for (Colocation it : existingSeparations(graph))
             if (variant != Variant.ALWAYS && variant(it) != variant && shared.contains(it.id()))
                 return Optional.of(DependencyRequest.shared(it.id()));
         if (variant == Variant.NONE) return Optional.empty();

@@ -65,6 +65,7 @@ public record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Req
         return defects;
     }
 
+    /// Ends the drains, and moves back only the resources that can return without an interruption.
     @Override
     public Element in(Snapshot cluster) {
         return LiveReturn.only(cluster, ended(cluster));
@@ -82,7 +83,7 @@ public record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Req
         return notes;
     }
 
-    /// Before the host has joined, its resources can't be moved back.
+    /// Waits until the hosts have joined, because no resource can be moved back before that.
     @Override
     public Progress ready(ClusterView view) {
         var missing =

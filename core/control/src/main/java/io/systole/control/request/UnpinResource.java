@@ -16,6 +16,7 @@ public record UnpinResource(String resource) implements ResourceRequest {
 
     @Override
     public Optional<String> objection(Element document) {
+        // With Instant.MIN expired pins count, too, so that they can be removed.
         return PlacementPin.of(document, resource, Instant.MIN).isEmpty()
                 ? Optional.of("%s is not pinned, and avoids no host.".formatted(resource))
                 : Optional.empty();
