@@ -11,6 +11,8 @@ import java.util.Optional;
 /// Finds what has happened between consecutive CIBs: host events, operations, false alarms and failed checks. Both
 /// [ClusterEventFinder] and [HistoryBuilder] build on it.
 final class ClusterChanges {
+    /// What is new in one CIB.
+    ///
     /// @param operations those that have begun or ended, the oldest first, except stops that only clean up after a migration
     /// @param removedCopies the stops of incomplete domains, which a probe had found on the target of a failed migration
     record News(
@@ -31,6 +33,7 @@ final class ClusterChanges {
         last = first;
         checks = new FailedCheckTracker(first);
         List<PastOperation> earlier = operations.start(first, at);
+        // Feed the first CIB to the trackers, so that they know the migrations under way.
         for (PastOperation operation : earlier)
             ends.follow(
                     operation,
@@ -38,6 +41,7 @@ final class ClusterChanges {
         membership.in(first, at);
     }
 
+    /// Advances to the next CIB, and returns what has happened since the previous one.
     News in(Element document, Instant at) {
         List<HostEvent> hosts = membership.in(document, at);
         var found = new ArrayList<PastOperation>();
@@ -45,6 +49,7 @@ final class ClusterChanges {
         for (PastOperation operation : operations.advance(document)) {
             Holds held = heldBefore(operation, found, at);
             Optional<PastOperation> arrival = ends.follow(operation, held);
+            // The stop of a leftover interrupts nothing, so it is an operation only if it fails.
             if (held == Holds.RESOURCE || operation.failure().isPresent()) found.add(operation);
             else if (held == Holds.INCOMPLETE_COPY && operation.hasSucceeded())
                 removed.add(operation);

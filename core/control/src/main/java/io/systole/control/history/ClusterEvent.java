@@ -39,6 +39,9 @@ public sealed interface ClusterEvent {
 
     record MembershipChanged(NodeName host, HostEvent.Kind what) implements ClusterEvent {}
 
+    /// Resources have gone down with their host, which was lost or fenced.
+    ///
+    /// @param awaitsFencing whether their recovery can begin only after the host is fenced
     record WentDown(NodeName host, List<String> resources, boolean awaitsFencing)
             implements ClusterEvent {}
 
@@ -67,6 +70,7 @@ public sealed interface ClusterEvent {
     /// The hypervisor's error, which comes after the failure.
     record MigrationExplained(String resource, String error) implements OfResource {}
 
+    /// The second half of a migration, `migrate_from`, has failed on the target.
     record ArrivalFailed(String resource, NodeName host, String reason) implements OfResource {}
 
     /// @param task a start, stop, promote or demote
@@ -75,8 +79,10 @@ public sealed interface ClusterEvent {
 
     record MonitorFailed(String resource, NodeName host, String reason) implements OfResource {}
 
+    /// The repetition of a failed monitor has succeeded, so the failure was a false alarm.
     record AlarmRefuted(String resource, NodeName host) implements OfResource {}
 
+    /// The service in a VM has failed its service check.
     record CheckFailed(FailedCheck check) implements OfResource {
         @Override
         public String resource() {

@@ -22,9 +22,10 @@ import java.util.Optional;
 /// Finds the [ClusterEvent]s between one CIB and the next. Pass it each CIB in order, from one thread at a time.
 public final class ClusterEventFinder {
     /// How much the clocks of two hosts may differ.
-    private static final Duration DIFFERENCE = Duration.ofSeconds(10);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
 
     private final ClusterChanges changes;
+    /// When the observation began. Older results may still appear in the CIB, but are not reported as events.
     private final Instant beginning;
     private Element last;
 
@@ -35,10 +36,11 @@ public final class ClusterEventFinder {
     /// @param now by the cluster's clock
     public ClusterEventFinder(Element first, Instant now) {
         changes = new ClusterChanges(first, now);
-        beginning = now.minus(DIFFERENCE);
+        beginning = now.minus(MAX_CLOCK_SKEW);
         last = first;
     }
 
+    /// Advances to the next CIB, and returns the events since the previous one.
     public List<ClusterEvent> after(Element document, Instant now) {
         var events = new ArrayList<ClusterEvent>();
         for (NodeName host : CibValues.hosts(document).keySet()) {
@@ -71,7 +73,8 @@ public final class ClusterEventFinder {
         return events;
     }
 
-    /// Returns the hypervisor's errors for migrations whose failure has been reported already.
+    /// Returns the hypervisor's errors for migrations whose failure has been reported already. Also remembers the new
+    /// failures that have no error yet, at most one for each resource.
     private List<ClusterEvent> lateErrors(
             List<PastOperation> news, Map<String, MigrationReport> reports) {
         var events = new ArrayList<ClusterEvent>();
@@ -99,6 +102,7 @@ public final class ClusterEventFinder {
 
     private Optional<ClusterEvent> eventOf(PastOperation operation) {
         if (operation.hasSucceeded()) return success(operation);
+        // A probe that finds nothing is normal, and is not reported as a failure.
         boolean isProbe = operation.is(Task.MONITOR) && !operation.isRecurring();
         if (!operation.isPending() && !isProbe) return failure(operation);
         return operation.is(Task.MIGRATE_TO)
@@ -130,8 +134,8 @@ public final class ClusterEventFinder {
         String resource = operation.resource();
         NodeName host = operation.host();
         String failure = operation.failure().orElseThrow();
-        boolean saysNothing = failure.equalsIgnoreCase(ExitCode.text(ExitCode.ERROR));
-        String reason = saysNothing ? "" : Secrets.of(last).maskedIn(failure);
+        boolean isGenericError = failure.equalsIgnoreCase(ExitCode.text(ExitCode.ERROR));
+        String reason = isGenericError ? "" : Secrets.of(last).maskedIn(failure);
         return Optional.ofNullable(
                 switch (task) {
                     case MIGRATE_TO ->

@@ -71,6 +71,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
         return documents.apply(change);
     }
 
+    /// Collects the changes from the CIBs, which are passed the oldest first.
     private static final class Pass {
         private final List<Change> changes = new ArrayList<>();
 
@@ -93,8 +94,9 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
             boolean isChange =
                     changes.isEmpty()
                             || !CibValues.hasSameConfiguration(documents.getLast(), document);
-            // A patch does not update the author, so a patched CIB names the author of the change
-            // before.
+            // A patch does not update the author's attributes, so a patched CIB still names the
+            // author of the previous change. That author is recorded before the new change is
+            // added.
             if (!isChange || entry.update().patch().isPresent()) noteAuthor(document);
             if (isChange) add(entry.at(), document);
         }

@@ -14,13 +14,15 @@ import java.util.Optional;
 
 /// Collects the operations of one past transition while [HistoryBuilder] reads the CIBs, and turns them into a [PastDecision].
 final class DecisionDraft {
+    /// The key of an operation of one resource, under which its result replaces its pending record.
     private record Slot(NodeName host, TaskName task) {}
 
     private final PastDecision decision;
     private final Map<String, Map<Slot, PastOperation>> operations = new LinkedHashMap<>();
+    /// For each resource that this transition starts, since when it was down.
     private final Map<String, DowntimeTracker.Down> downs = new HashMap<>();
 
-    /// @param decision still without its movements
+    /// @param decision the decision, still without its [Movement]s
     DecisionDraft(PastDecision decision) {
         this.decision = decision;
     }

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 /// Tracks the [Downtime]s of resources through a series of operations and host events. A downtime may span several decisions.
 final class DowntimeTracker {
 
+    /// The beginning of the downtime that a start ends.
+    ///
     /// @param lostHost the host with which the resource went down, if it did
     record Down(Instant since, Optional<NodeName> lostHost) {}
 
@@ -34,57 +36,66 @@ final class DowntimeTracker {
     private final Set<String> startsTried = new HashSet<>();
 
     /// The hosts on which each resource is known to run. After a failed migration these may be both its source and its target.
-    private final Map<String, Set<NodeName>> places = new LinkedHashMap<>();
+    private final Map<String, Set<NodeName>> hostsByResource = new LinkedHashMap<>();
 
     /// The resources and hosts for which the agent lacks the definition. The agent then says "not running" of a guest that runs.
     private final Set<Place> withoutDefinition = new HashSet<>();
 
+    /// Notes where the resources run in the first CIB.
     void begin(Element document) {
         for (NodeName host : CibValues.hosts(document).keySet())
-            for (String resource : ActiveOnHost.on(document, host)) places(resource).add(host);
+            for (String resource : ActiveOnHost.on(document, host)) hostsOf(resource).add(host);
     }
 
-    private Set<NodeName> places(String resource) {
-        return places.computeIfAbsent(resource, _ -> new HashSet<>());
+    private Set<NodeName> hostsOf(String resource) {
+        return hostsByResource.computeIfAbsent(resource, _ -> new HashSet<>());
     }
 
+    /// Begins a downtime for each resource that ran only on a host that was lost or fenced.
     void follow(HostEvent event) {
-        event.resources().forEach(resource -> places(resource).add(event.host()));
+        event.resources().forEach(resource -> hostsOf(resource).add(event.host()));
         boolean gone = event.what() == HostEvent.Kind.LOST || event.what() == HostEvent.Kind.FENCED;
-        for (String resource : gone ? List.copyOf(places.keySet()) : event.resources())
+        for (String resource : gone ? List.copyOf(hostsByResource.keySet()) : event.resources())
             leave(resource, event.host(), Cause.LOST, event.at());
     }
 
-    /// Processes the stop of an incomplete domain on the target of a failed migration.
+    /// Processes the stop of an incomplete domain on the target of a failed migration. If the VM has left its source, too,
+    /// it counts as crashed.
     void followRemoval(PastOperation stop) {
         leave(stop.resource(), stop.host(), Cause.CRASHED, stop.began());
     }
 
+    /// Updates where the operation's resource runs, and begins or ends its downtime.
+    ///
     /// @return for a start: since when its resource was down, if that is known
     Optional<Down> follow(PastOperation operation) {
         String resource = operation.resource();
         NodeName host = operation.host();
         Optional<Downtime> known = Optional.ofNullable(open.get(resource));
-        if (operation.is(Task.MIGRATE_TO) && known.isEmpty() && places(resource).isEmpty())
-            places(resource).add(host);
+        // A migration shows where the resource runs, if nothing else has shown it.
+        if (operation.is(Task.MIGRATE_TO) && known.isEmpty() && hostsOf(resource).isEmpty())
+            hostsOf(resource).add(host);
         if (operation.is(Task.START)) startsTried.add(resource);
         if (operation.hasSucceeded()) withoutDefinition.remove(new Place(resource, host));
         if (operation.is(Task.STOP)) {
             if (operation.hasSucceeded()) leave(resource, host, Cause.STOPPED, operation.began());
         } else if (operation.is(Task.MIGRATE_TO)) {
-            if (operation.hasSucceeded()) places(resource).add(operation.target());
+            if (operation.hasSucceeded()) hostsOf(resource).add(operation.target());
         } else if (operation.is(Task.MIGRATE_FROM)
                 && operation.entry().exitCode() == ExitCode.NOT_INSTALLED) {
+            // The guest has arrived, but the agent on the target can't see it.
             withoutDefinition.add(new Place(resource, host));
-            places(resource).add(host);
+            hostsOf(resource).add(host);
             open.remove(resource);
         } else if (isFoundDead(operation)) leave(resource, host, Cause.CRASHED, operation.began());
         else if (operation.hasSucceeded()
                 && (operation.is(Task.START)
                         || operation.isArrival()
                         || operation.is(Task.MONITOR))) {
-            if (!operation.is(Task.MONITOR)) places(resource).clear();
-            places(resource).add(host);
+            // A start or an arrival leaves this host as the only one. A monitor says nothing about
+            // other hosts.
+            if (!operation.is(Task.MONITOR)) hostsOf(resource).clear();
+            hostsOf(resource).add(host);
             open.remove(resource);
             // A start's result may be lost with a controller. A resource that is found without any
             // start was not down: it was a false alarm, or a lost host is back.
@@ -111,7 +122,7 @@ final class DowntimeTracker {
     /// Notes that the resource has left a host, and begins a downtime if it runs nowhere else. A stop on a host where the
     /// resource does not run, as after a failed probe, interrupts nothing.
     private void leave(String resource, NodeName host, Cause cause, Instant at) {
-        if (places(resource).remove(host) && places(resource).isEmpty())
+        if (hostsOf(resource).remove(host) && hostsOf(resource).isEmpty())
             open.putIfAbsent(resource, Downtime.open(resource, cause, host, at));
     }
 

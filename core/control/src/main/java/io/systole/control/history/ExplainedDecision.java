@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// A past decision of the scheduler with the reasons for each movement, as `systole history` shows it.
+/// A past decision of the scheduler with the reasons for each movement, as `systole history` shows it. A [Movement] is what
+/// the decision did to one resource, such as a migration, a start or a stop.
 ///
 /// @param number        the version of the first CIB that shows the decision
 /// @param at            when a host was notified of that CIB
@@ -58,11 +59,15 @@ public record ExplainedDecision(
                 TemporaryEntries.otherChanges(decision.previous(), decision.before(), disclosure));
     }
 
+    /// Returns the reasons for a movement: the operator's, then what had changed in the cluster, then the scheduler's. A
+    /// recovery after the loss of a host names only that loss.
+    ///
+    /// @param reasons one for each instance of the resource. Of several, the one for the movement's host is used
     private static List<String> because(
             PastDecision decision, Movement movement, List<Why> reasons) {
-        Stream<String> ofRequest =
+        Stream<String> operatorReason =
                 decision.reason(movement).map("it was requested: "::concat).stream();
-        Stream<String> ofScheduler =
+        Stream<String> schedulerCauses =
                 reasons.stream()
                         .filter(why ->
                                 reasons.size() == 1
@@ -78,7 +83,7 @@ public record ExplainedDecision(
                                 OperatorReasonText.of(decision.before()).mainCauses(why).stream());
         Stream<String> occasion = decision.occasion(movement).stream();
         if (movement.isAfterLoss()) return occasion.toList();
-        var all = Stream.of(ofRequest, occasion, ofScheduler).flatMap(it -> it).distinct().toList();
+        var all = Stream.of(operatorReason, occasion, schedulerCauses).flatMap(it -> it).distinct().toList();
         return all.isEmpty() ? List.of("the cause is not recorded here") : all;
     }
 

@@ -17,7 +17,7 @@ final class FailedCheckTracker {
     /// @param ended the VMs whose note of a failed check has been removed
     record News(List<FailedCheck> failed, List<String> ended) {}
 
-    private final Map<String, Instant> latest = new HashMap<>();
+    private final Map<String, Instant> latestFailureByVm = new HashMap<>();
     private Element configuration;
 
     /// The failed checks that the latest CIB notes in meta-attributes.
@@ -26,32 +26,35 @@ final class FailedCheckTracker {
     FailedCheckTracker(Element first) {
         configuration = first.child("configuration").orElse(first);
         notedFailures = FailedCheckNotes.noted(first);
-        notedFailures.forEach(this::isNew);
+        notedFailures.forEach(this::rememberIfNew);
     }
 
+    /// Advances to the next CIB, and returns the checks that have failed or ended since the previous one.
+    ///
+    /// @param operations the operations that are new in this CIB
     News in(Element document, List<PastOperation> operations) {
         List<FailedCheck> before = notedFailures;
         Element present = document.child("configuration").orElse(document);
         if (present != configuration) notedFailures = FailedCheckNotes.noted(document);
         configuration = present;
         var failed = new ArrayList<FailedCheck>();
-        for (FailedCheck it : notedFailures) if (isNew(it)) failed.add(it);
+        for (FailedCheck it : notedFailures) if (rememberIfNew(it)) failed.add(it);
         for (PastOperation it : operations)
             FailedCheck.of(
                             it.resource(),
                             it.host(),
                             it.entry(),
                             words -> Secrets.of(document).maskedIn(words))
-                    .filter(this::isNew)
+                    .filter(this::rememberIfNew)
                     .ifPresent(failed::add);
         var ended = new ArrayList<>(before.stream().map(FailedCheck::resource).toList());
         notedFailures.forEach(it -> ended.remove(it.resource()));
         return new News(failed, ended);
     }
 
-    private boolean isNew(FailedCheck check) {
-        if (!check.at().isAfter(latest.getOrDefault(check.resource(), Instant.MIN))) return false;
-        latest.put(check.resource(), check.at());
+    private boolean rememberIfNew(FailedCheck check) {
+        if (!check.at().isAfter(latestFailureByVm.getOrDefault(check.resource(), Instant.MIN))) return false;
+        latestFailureByVm.put(check.resource(), check.at());
         return true;
     }
 }

@@ -8,14 +8,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds [FalseAlarm]s in a series of operations. The scheduler repeats a failed monitor. Once all repetitions have succeeded, it
-/// starts a monitor with a special note, and that monitor marks the failure as a false alarm.
+/// Finds [FalseAlarm]s in a series of operations. The scheduler repeats a failed monitor, and stores the number of each
+/// repetition in a [MonitorRetry] note. Once all repetitions have succeeded, it starts a monitor whose note has the number
+/// 0. That monitor marks the failure as a false alarm.
 final class FalseAlarmFinder {
 
     private record Place(String resource, NodeName host) {}
 
+    /// The first failed monitor of each resource and host that is neither refuted nor followed by a recovery.
     private final Map<Place, PastOperation> open = new HashMap<>();
 
+    /// Processes the next operation, and returns the false alarm that it proves, if any.
     Optional<FalseAlarm> follow(PastOperation operation, Element document) {
         var place = new Place(operation.resource(), operation.host());
         if (operation.isMovement()) open.remove(place);

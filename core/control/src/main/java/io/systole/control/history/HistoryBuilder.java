@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryBuilder implements Consumer<JournalEntry> {
     private record Pending(PastOperation operation, DecisionDraft draft) {}
 
+    /// The decisions, by the id of their transition.
     private final Map<String, DecisionDraft> drafts = new LinkedHashMap<>();
     private final List<HostEvent> hosts = new ArrayList<>();
     private final List<FalseAlarm> alarms = new ArrayList<>();
@@ -33,7 +34,9 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     /// The decision that has begun the latest live migration of each resource. The migration may end in a later transition.
     private final Map<String, DecisionDraft> migrations = new HashMap<>();
 
+    /// The running operations, by host and resource. They are marked as failed if their host goes down.
     private final Map<NodeName, Map<String, Pending>> pending = new HashMap<>();
+    /// When each host last had an operation or an event. Its loss is not dated earlier than that.
     private final Map<NodeName, Instant> lastSeen = new HashMap<>();
 
     /// The migration reports, by key. A report may arrive after the result of its operation.
@@ -62,6 +65,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
             drains.follow(document, entry.at());
             return;
         }
+        // A CIB that was read as a whole, and skips versions, means that changes were missed.
         if (entry.update().patch().isEmpty()
                 && !entry.update().version().follows(before.update().version()))
             gaps.add(new ClusterHistory.Gap(before.at(), entry.at()));
@@ -89,9 +93,9 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
 
     public Timeline timeline() {
         if (last == null) return Timeline.EMPTY;
-        Set<String> single =
+        Set<String> uncloned =
                 CibReader.fromTree(last.update().document()).resources().unclonedPrimitives();
-        return new Timeline(downtimes.of(single), drains.all());
+        return new Timeline(downtimes.of(uncloned), drains.all());
     }
 
     /// Dates the loss of a host back to when the host fell silent. The other hosts can't change the CIB until Corosync gives the
@@ -126,12 +130,14 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
         onHost.remove(operation.resource());
         Optional<DowntimeTracker.Down> down = downtimes.follow(operation);
         if (!operation.isMovement()) return;
-        DecisionDraft draft = draft(operation, before, entry);
+        DecisionDraft draft = findOrCreateDraft(operation, before, entry);
         draft.add(operation, down);
         if (operation.isPending()) onHost.put(operation.resource(), new Pending(operation, draft));
     }
 
-    private DecisionDraft draft(PastOperation operation, JournalEntry before, JournalEntry entry) {
+    /// Returns the decision to which an operation belongs. The first operation of a transition creates it, and the CIB
+    /// before that operation is taken as the scheduler's input.
+    private DecisionDraft findOrCreateDraft(PastOperation operation, JournalEntry before, JournalEntry entry) {
         DecisionDraft migration = migrations.get(operation.resource());
         if (migration != null && migration.isEndedBy(operation)) return migration;
         DecisionDraft draft = drafts.get(operation.transition());

@@ -75,7 +75,8 @@ public record HostEvent(
         return List.copyOf(all);
     }
 
-    /// Returns whether this event from the CIB may be the same as the fencing that the fencer reports.
+    /// Returns whether this event from the CIB may be the same as the fencing that the fencer reports. The CIB may show a
+    /// fenced host as if it had left cleanly, so `LEFT` matches, too, unless it came before the fencing.
     private boolean mayBeSameAs(PastFencing fencing) {
         return fencing.worked()
                 && host.isSame(fencing.host().value())

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class MembershipChanges {
     private enum State {
         ONLINE,
+        /// The host has vanished without a shutdown, and has not been fenced yet.
         LOST,
         OFF
     }
@@ -36,6 +37,7 @@ final class MembershipChanges {
         this.ends = ends;
     }
 
+    /// Advances to the next CIB, and returns the events since the previous one. The first state of a host is no event.
     List<HostEvent> in(Element document, Instant at) {
         var events = new ArrayList<HostEvent>();
         for (Element entry :
@@ -77,6 +79,7 @@ final class MembershipChanges {
         // If only Pacemaker's controller has ended on the host, all its resources keep running.
         if (CibValues.isMember(document, host) || isOfStartingPacemaker(document))
             return was == null ? State.OFF : was;
+        // A host that was shutting down and had no resources left has gone on purpose.
         boolean wasLeaving =
                 was == State.ONLINE
                         && CibValues.isShuttingDown(lastOnline.getOrDefault(host, document), host)
@@ -100,11 +103,14 @@ final class MembershipChanges {
                 && state.attribute("expected", "").equals("down");
     }
 
+    /// Returns whether Pacemaker has written the state because of a fencing. `crm-debug-origin` names the function that
+    /// wrote it.
     private static boolean isWrittenAfterFencing(Element state) {
         String origin = state.attribute("crm-debug-origin", "");
         return origin.contains("stonith") || origin.contains("fenc");
     }
 
+    /// Returns the uncloned resources that ran on the host when it was last online, without the leftovers of migrations.
     private List<String> ranOn(NodeName host, Instant at) {
         Element document = Objects.requireNonNull(lastOnline.get(host));
         return ActiveOnHost.on(document, host).stream()

@@ -47,11 +47,14 @@ final class MigrationEnds {
     private final Map<String, Departure> departures = new HashMap<>();
 
     /// The sources and targets of migrations for which only the scheduler can tell what they hold.
-    private final Set<Place> unsettledEnds = new HashSet<>();
+    private final Set<Place> ambiguousEnds = new HashSet<>();
 
     /// What each host held before its pending stop. It is saved because the record of the stop overwrites the evidence.
     private final Map<Place, Holds> stopping = new HashMap<>();
 
+    /// Processes the next operation. Without a successful `migrate_from`, a migration counts as arrived once the resource
+    /// is gone from the source and a monitor has found it on the target.
+    ///
     /// @param held for a stop, what its host held before
     /// @return the migration's arrival, if this operation is the last of the probes that prove the arrival
     Optional<PastOperation> follow(PastOperation operation, Holds held) {
@@ -60,17 +63,17 @@ final class MigrationEnds {
         if (operation.is(Task.STOP) && operation.isPending()) stopping.put(here, held);
         else stopping.remove(here);
         if (operation.task().isMigration()) {
-            unsettledEnds.add(new Place(resource, operation.source()));
-            unsettledEnds.add(new Place(resource, operation.target()));
+            ambiguousEnds.add(new Place(resource, operation.source()));
+            ambiguousEnds.add(new Place(resource, operation.target()));
         }
         if (operation.is(Task.MIGRATE_TO)) departures.put(resource, new Departure(operation));
         if (operation.is(Task.START) || operation.isArrival()) {
             departures.remove(resource);
-            unsettledEnds.remove(here);
+            ambiguousEnds.remove(here);
         }
         Departure departure = departures.get(resource);
         if (departure == null) {
-            if (operation.is(Task.STOP) && operation.hasSucceeded()) unsettledEnds.remove(here);
+            if (operation.is(Task.STOP) && operation.hasSucceeded()) ambiguousEnds.remove(here);
             return Optional.empty();
         }
         boolean isMonitor = operation.is(Task.MONITOR);
@@ -85,9 +88,10 @@ final class MigrationEnds {
         return Optional.of(arrival);
     }
 
+    /// Returns what a host holds of a resource in this CIB.
     Holds on(NodeName host, String resource, Element document, Instant at) {
         var place = new Place(resource, host);
-        if (stopping.containsKey(place) || !unsettledEnds.contains(place))
+        if (stopping.containsKey(place) || !ambiguousEnds.contains(place))
             return stopping.getOrDefault(place, Holds.RESOURCE);
         var departure = Optional.ofNullable(departures.get(resource));
         var target = departure.filter(it -> it.operation.target().equals(host));
@@ -97,6 +101,8 @@ final class MigrationEnds {
                     ? Holds.INCOMPLETE_COPY
                     : Holds.LEFTOVER;
         boolean hasLeft = departure.filter(it -> it.hasLeft).isPresent();
+        // The target of an open migration holds the resource only once the scheduler is sure of it.
+        // Any other host holds it if the resource runs there, may still run there, or runs nowhere.
         boolean isHeld =
                 target.isPresent()
                         ? states.stream().anyMatch(it -> hasSettledOn(host, it))
@@ -108,6 +114,7 @@ final class MigrationEnds {
         return isHeld ? Holds.RESOURCE : Holds.LEFTOVER;
     }
 
+    /// Returns whether the resource runs on the host, with no migration open or in doubt.
     private static boolean hasSettledOn(NodeName host, PrimitiveState state) {
         return state.nodes().contains(host)
                 && !state.migration().isInDoubt()

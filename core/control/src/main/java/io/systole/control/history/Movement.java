@@ -62,11 +62,11 @@ public record Movement(
             }
         }
 
-        /// @param reason without a subject
-        /// @param took   until it failed
+        /// @param reason the error, such as "timed out"
+        /// @param took the time until the failure
         record Failed(String reason, Duration took) implements Result {
-            /// Returns whether an operator has cancelled the migration. All versions of Systole report a cancellation with this
-            /// text.
+            /// Returns whether an operator has cancelled the migration. All versions of Systole report a cancellation with
+            /// this text.
             public static boolean isCancel(String reason) {
                 return reason.equals("it was cancelled");
             }

@@ -10,7 +10,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Derives the [Movement]s of a resource from its operations in one transition.
+/// Derives the [Movement]s of a resource from its operations in one transition. For example, a stop and a start become one
+/// restart, and `migrate_to` and `migrate_from` become one migration.
 final class MovementFinder {
     private final String resource;
     private final Collection<PastOperation> operations;
@@ -74,6 +75,8 @@ final class MovementFinder {
         var stops = new ArrayList<>(all(Task.STOP));
         var starts = all(Task.START);
         for (PastOperation start : starts) {
+            // A single stop and start belong together, even on different hosts. Several, as of a
+            // clone, are paired by host.
             boolean isOnlyOne = starts.size() == 1 && stops.size() == 1;
             Optional<PastOperation> stop =
                     isOnlyOne ? Optional.of(stops.getFirst()) : on(start.host(), stops);
@@ -108,6 +111,7 @@ final class MovementFinder {
                         result(stop, stop));
     }
 
+    /// Adds promotions and demotions. A demotion that only precedes a stop on the same host is left out.
     private void findRoles() {
         for (PastOperation promotion : all(Task.PROMOTE)) addRole(Manner.PROMOTED, promotion);
         for (PastOperation demotion : all(Task.DEMOTE))

@@ -37,6 +37,7 @@ public final class NewOperationFinder {
     private record Kind(
             NodeName host, String resource, TaskName task, String interval, boolean hasFailed) {}
 
+    /// The signatures of the latest results of each kind, the oldest first.
     private final Map<Kind, LinkedHashSet<String>> known = new HashMap<>();
 
     /// The elements seen last, to skip them: most of a CIB stays the same from one change to the next.
@@ -62,6 +63,7 @@ public final class NewOperationFinder {
         for (Element host :
                 document.children("status").flatMap(it -> it.children("node_state")).toList()) {
             Element before = lastSeen.put(host.id(), host);
+            // The trees of consecutive CIBs share their unchanged elements.
             if (host != before)
                 ResourceHistory.elementsIn(host).forEach(it -> addNew(host, it, found));
         }

@@ -24,7 +24,8 @@ public record PastDecision(
         movements = List.copyOf(movements);
     }
 
-    /// Returns the reason that an operator gave for the drain, or for the request, that has led to a movement.
+    /// Returns the reason that an operator gave for the drain, or for the request, that has led to a movement. A resource
+    /// keeps its reason after the request, so that reason counts only if it is new since the previous decision.
     public Optional<String> reason(Movement movement) {
         Optional<String> ofRequest = ResourceSettings.reason(before, movement.resource());
         boolean isNew = !ofRequest.equals(ResourceSettings.reason(previous, movement.resource()));
@@ -38,6 +39,7 @@ public record PastDecision(
     /// find such a cause, because it sees only one CIB.
     Optional<String> occasion(Movement movement) {
         if (movement.isAfterLoss()) return movement.from().map(host -> host + " went down");
+        // A resource that is stopped on request would have stopped without a drain, too.
         if (TargetRole.isStopped(before, movement.resource())) return Optional.empty();
         if (movement.manner() != Movement.Manner.STARTED)
             return movement.from()
@@ -46,6 +48,7 @@ public record PastDecision(
         NodeName host = movement.to().orElseThrow();
         if (!ResourceSettings.ids(previous).contains(InstanceName.base(movement.resource())))
             return Optional.of("it was added to the configuration");
+        // Only a clone starts an instance merely because a host has become available.
         if (!CibReader.fromTree(before).resources().isCloned(movement.resource()))
             return Optional.empty();
         if (Drain.isOn(previous, host)) return Optional.of(host + " is back in service");

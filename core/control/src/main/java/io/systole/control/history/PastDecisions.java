@@ -74,6 +74,7 @@ public interface PastDecisions {
                         .map(ExplainedDecision.ExplainedMovement::movement)
                         .filter(Movement::isAfterLoss)
                         .toList();
+        // Only a recovery after the loss of a host is caused by a host event.
         if (!decisions.isEmpty() && recoveries.isEmpty()) return List.of();
         var absences = new ArrayList<List<HostEvent>>();
         var open = new HashMap<NodeName, List<HostEvent>>();

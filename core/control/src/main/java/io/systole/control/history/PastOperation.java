@@ -16,7 +16,9 @@ import java.util.Optional;
 
 /// One operation of a resource, such as a start or a monitor, as its host has recorded it in the CIB.
 public record PastOperation(String resource, NodeName host, HistoryEntry entry) {
-    private static final String PROBED = "#probed";
+    /// The id of the entries that [#asArrivalOf] makes. No host has recorded them.
+    private static final String PROBED_ARRIVAL_ID = "#probed";
+    /// The source and target of an operation that is no migration.
     private static final NodeName UNNAMED = new NodeName("");
 
     /// Returns whether the operation changes the state of the resource, unlike a monitor.
@@ -62,21 +64,25 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
         return is(Task.MIGRATE_FROM) && hasSucceeded();
     }
 
+    /// Returns whether this arrival was derived from a probe by [#asArrivalOf], instead of being recorded by the target.
     boolean isProbedArrival() {
-        return entry.id().equals(PROBED);
+        return entry.id().equals(PROBED_ARRIVAL_ID);
     }
 
     /// Converts this probe, which proves that a migration has arrived, into that arrival. It belongs to the departure's
     /// transition.
     PastOperation asArrivalOf(PastOperation departure) {
         return new PastOperation(
-                resource, departure.target(), entry.asArrivalOf(departure.entry(), PROBED));
+                resource, departure.target(), entry.asArrivalOf(departure.entry(), PROBED_ARRIVAL_ID));
     }
 
     String key() {
         return entry.attribute("transition-key", "");
     }
 
+    /// Returns this operation with the report that `systoled` has published about it, if there is one.
+    ///
+    /// @param reports by transition key
     PastOperation with(Map<String, MigrationReport> reports) {
         var report = Optional.ofNullable(reports.get(key()));
         return new PastOperation(resource, host, entry.with(report.stream().toList()));

@@ -24,19 +24,21 @@ final class ContinuitySimulation {
 
     private final Schedule.Input input;
 
-    /// The key is whether `on-change=keep` is assumed.
+    /// The cached simulations, by whether `on-change=keep` is assumed.
     private final Map<Boolean, Result> results = new HashMap<>();
 
     ContinuitySimulation(Schedule.Input saved) {
         input = new Schedule.Input(saved.cib(), saved.now(), Policy.CONTINUITY, saved.isLive());
     }
 
+    /// Returns what `continuity` would have done to a resource that was interrupted.
     ContinuityOutcome of(String resource, InterruptionOrigin origin) {
         Result result =
                 results.computeIfAbsent(
                         origin.trigger() == InterruptionTrigger.DEFINITION_CHANGED,
                         keeps -> simulate(keeps ? keepingOnChange() : input.cib()));
         if (result.interrupted().contains(resource)) return ContinuityOutcome.SAME;
+        // If the origin is interrupted in the simulation, too, the result rests on no assumption.
         var assumption =
                 assumption(origin.trigger())
                         .filter(_ -> !result.interrupted().contains(origin.resource()));
@@ -69,6 +71,7 @@ final class ContinuitySimulation {
         return new Result(interrupted, held);
     }
 
+    /// Returns the saved CIB with `on-change=keep` as a default of all resources.
     private Cib keepingOnChange() {
         Element block =
                 TreeEdit.pair(

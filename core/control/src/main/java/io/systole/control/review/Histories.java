@@ -53,7 +53,7 @@ final class Histories {
     }
 
     Presence of(String resource, NodeName host) {
-        return latest(resource, host).map(Histories::after).orElse(Presence.UNKNOWN);
+        return latest(resource, host).map(Histories::presenceAfter).orElse(Presence.UNKNOWN);
     }
 
     /// Returns the target of a successful `migrate_to`, if its source has done nothing since.
@@ -76,6 +76,8 @@ final class Histories {
                 .map(PastOperation::host);
     }
 
+    /// Returns the last operation that says something about the resource's state on the host. A pending operation is the
+    /// latest, but a pending monitor says nothing.
     Optional<PastOperation> latest(String resource, NodeName host) {
         return histories.entries(host.value(), resource).stream()
                 .map(entry -> new PastOperation(resource, host, entry))
@@ -83,7 +85,7 @@ final class Histories {
                 .max(OLDEST_FIRST);
     }
 
-    private static Presence after(PastOperation operation) {
+    private static Presence presenceAfter(PastOperation operation) {
         if (operation.is(Task.MONITOR) && !operation.isRecurring() && operation.saysAbsent())
             return Presence.STOPPED;
         return switch (operation.task()) {

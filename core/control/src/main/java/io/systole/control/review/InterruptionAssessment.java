@@ -47,6 +47,7 @@ public record InterruptionAssessment(
                 List.of());
     }
 
+    /// Returns a copy which says that `continuity` would have had the same interruption.
     InterruptionAssessment unavoidable() {
         return new InterruptionAssessment(kind, origin, ContinuityOutcome.SAME, input, because);
     }

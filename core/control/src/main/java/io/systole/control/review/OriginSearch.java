@@ -26,6 +26,8 @@ record OriginSearch(
         ImpactReport impact,
         Histories histories,
         Map<String, InterruptionAssessment> down) {
+    /// Returns the origin of the outage's root, the resource whose stop entails this outage. The first of these applies:
+    /// the origin of an earlier interruption of the root, a requested stop, a failed operation, and the scheduler's cause.
     InterruptionOrigin of(Outage outage) {
         String root = outage.root().resource();
         List<String> rules = root.equals(outage.resource()) ? List.of() : outage.rules();
@@ -107,6 +109,7 @@ record OriginSearch(
         };
     }
 
+    /// Returns whether the input shows a migration of the resource that has begun, but has not been cleaned up yet.
     private boolean hasUnfinishedMigration(String resource) {
         return ResourceExcerpt.observe(input.document(), resource, input.at()).stream()
                 .anyMatch(state ->

@@ -30,6 +30,7 @@ public record PastInterruption(
         AT_LEAST,
         UNKNOWN;
 
+        /// Combines the accuracies of the beginning and the end. Errors in opposite directions leave the length unknown.
         Accuracy and(Accuracy other) {
             if (this == EXACT || this == other) return other;
             return other == EXACT ? this : UNKNOWN;
@@ -41,6 +42,7 @@ public record PastInterruption(
                 .map(it -> Duration.between(began, it.at()));
     }
 
+    /// Returns a copy that is known to have happened, and was not only planned.
     PastInterruption confirmed() {
         return new PastInterruption(resource, host, began, false, end, accuracy, diagnosis);
     }

@@ -30,6 +30,9 @@ final class PastPlan {
     /// The text that `crm_report` writes in place of a secret.
     private static final String MASK = "****";
 
+    /// A plan for the input.
+    ///
+    /// @param trial the replay under `continuity`, which shows whether an interruption was avoidable
     private record Decision(Schedule schedule, ImpactReport impact, ContinuitySimulation trial) {}
 
     private final SavedInput input;
@@ -80,7 +83,7 @@ final class PastPlan {
 
     /// Returns the assessment if the plan interrupts the resource.
     Optional<InterruptionAssessment> assessment(String resource) {
-        return underOwnPolicy()
+        return continuityDecision()
                 .flatMap(it -> assessment(it, resource))
                 .or(() -> assessment(pacemakerDecision(), resource));
     }
@@ -94,10 +97,11 @@ final class PastPlan {
 
     /// Whether the input names `continuity`, and that policy does not interrupt the resource.
     boolean sparesUnderOwnPolicy(String resource) {
-        return underOwnPolicy().filter(it -> assessment(it, resource).isEmpty()).isPresent();
+        return continuityDecision().filter(it -> assessment(it, resource).isEmpty()).isPresent();
     }
 
-    private Optional<Decision> underOwnPolicy() {
+    /// Returns the decision of `continuity`, if the input names that policy.
+    private Optional<Decision> continuityDecision() {
         var original = pacemakerDecision().schedule().input();
         if (underContinuity == null
                 && Scheduler.policyOf(original.cib(), input.at())
@@ -127,7 +131,7 @@ final class PastPlan {
     boolean startsWithoutStop(String resource) {
         if (histories
                 .reachedTarget(resource)
-                .filter(it -> has(resource, Task.START, it) && !has(resource, Task.STOP, it))
+                .filter(it -> plansOperation(resource, Task.START, it) && !plansOperation(resource, Task.STOP, it))
                 .isPresent()) return true;
         return explanation().outcomes(resource).stream()
                 .anyMatch(it -> it.is(Verb.RELOAD) && !it.disturbed());
@@ -139,12 +143,12 @@ final class PastPlan {
     Optional<NodeName> overlookedTarget(String resource, NodeName source) {
         return histories
                 .staleTarget(resource, source)
-                .filter(_ -> has(resource, Task.STOP, source) && underOwnPolicy().isEmpty())
+                .filter(_ -> plansOperation(resource, Task.STOP, source) && continuityDecision().isEmpty())
                 .filter(it ->
-                        !has(resource, Task.STOP, it) && !has(resource, Task.MIGRATE_FROM, it));
+                        !plansOperation(resource, Task.STOP, it) && !plansOperation(resource, Task.MIGRATE_FROM, it));
     }
 
-    private boolean has(String resource, Task task, NodeName host) {
+    private boolean plansOperation(String resource, Task task, NodeName host) {
         return pacemakerDecision().schedule().graph().steps().stream()
                 .anyMatch(step ->
                         step.operation().equals(task)
@@ -154,6 +158,7 @@ final class PastPlan {
                                 && step.target().filter(it -> host.isSame(it.name())).isPresent());
     }
 
+    /// Whether the plan changes `resource` because it is ordered after `first`.
     boolean restartsAfter(String resource, String first) {
         return explanation().why(resource).stream()
                 .flatMap(why -> why.causes().stream())
@@ -166,7 +171,7 @@ final class PastPlan {
 
     /// Whether the input names `continuity`, and that policy has nothing to do.
     boolean isIdleUnderOwnPolicy() {
-        return underOwnPolicy().filter(it -> !it.schedule().graph().hasWork()).isPresent();
+        return continuityDecision().filter(it -> !it.schedule().graph().hasWork()).isPresent();
     }
 
     private InterruptionAssessment assessment(Decision plan, Outage outage) {
@@ -233,6 +238,8 @@ final class PastPlan {
     /// Returns the decision by Pacemaker's rules.
     private Decision pacemakerDecision() {
         if (pacemakerDecision == null) {
+            // The scheduler must be told about masked secrets, which would look like changed
+            // parameters.
             boolean isMasked =
                     input.document()
                             .children("configuration")

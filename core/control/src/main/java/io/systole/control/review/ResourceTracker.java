@@ -14,10 +14,15 @@ import java.util.stream.Stream;
 
 /// Follows one resource through a series of saved inputs, and finds its interruptions. The operation histories show what
 /// happened. The plan of the previous input gives the reason, and fills gaps in the histories.
+///
+/// The tracker is a state machine: the resource has never run, is up on a host, or is down. An interruption is open while
+/// the resource is down, and is passed on when it is up again.
 final class ResourceTracker {
     /// The change from one input to the next.
     ///
     /// @param news the operations that first appear in this input, by resource
+    /// @param plan the plan of the previous input
+    /// @param isAfterGap whether inputs are missing between the two
     record Step(
             PastPlan plan,
             SavedInput input,
@@ -82,6 +87,8 @@ final class ResourceTracker {
             state = afterUp(step, arrival(step).map(PastOperation::host).orElse(host));
     }
 
+    /// Returns `Up` if the input shows the resource as started or running anywhere, or else the present state. A failed
+    /// probe alone does not show that it has run.
     private State firstSeen(Step step) {
         return start(step)
                 .map(PastOperation::host)
@@ -99,6 +106,8 @@ final class ResourceTracker {
                 && !step.plan().startsWithoutStop(resource);
     }
 
+    /// Returns the next state of a resource that ran on `host`. It stays up if it runs or may run on any member. Otherwise
+    /// it is down if its history shows a stop, if the plan stops it and the history is erased, or if its host is gone.
     private State afterUp(Step step, NodeName host) {
         Histories histories = step.histories();
         Presence here = histories.of(resource, host);
@@ -109,6 +118,7 @@ final class ResourceTracker {
 
         var target = step.plan().migrationTarget(resource);
         if (here == Presence.STOPPED) {
+            // A stop on the source may be the end of a migration whose target has lost its history.
             boolean isArrivalErased =
                     target.filter(it -> histories.of(resource, it) == Presence.UNKNOWN).isPresent();
             return isArrivalErased ? afterUp(step, target.orElseThrow()) : stopped(step, host);
@@ -129,6 +139,7 @@ final class ResourceTracker {
                 true);
     }
 
+    /// Returns the next state of a resource that was down, and ends its interruption if it runs again.
     private State afterDown(Step step, Down down) {
         PastInterruption it = down.interruption();
         var start = start(step);
@@ -145,6 +156,8 @@ final class ResourceTracker {
                     ? new Down(it.confirmed(), false)
                     : down;
         boolean isSameHost = host.get().equals(it.host());
+        // The resource never stopped if it runs on the host that was unreachable, or has migrated
+        // from there. So there is no interruption to report.
         if (down.isPresumed()
                 && (isSameHost
                         || arrival(step)
@@ -161,6 +174,8 @@ final class ResourceTracker {
         return new Up(by.host());
     }
 
+    /// Begins the interruption of a resource that has stopped on `host`. Its time is exact only if the stop is still
+    /// recorded.
     private Down stopped(Step step, NodeName host) {
         var stop =
                 step.news(resource, Task.STOP)
@@ -195,6 +210,7 @@ final class ResourceTracker {
                 false);
     }
 
+    /// Returns an interruption that the previous plan does not explain.
     private PastInterruption withoutPlan(Step step, NodeName host, Optional<Instant> stop) {
         if (stop.isPresent())
             return unplanned(step, InterruptionTrigger.UNKNOWN, host, stop.get(), Accuracy.EXACT);
@@ -240,6 +256,7 @@ final class ResourceTracker {
                 assessment);
     }
 
+    /// Whether the resource was down before the cluster planned anything: its host was lost, or a monitor found it stopped.
     private static boolean wasDownBefore(InterruptionAssessment assessment) {
         return assessment.kind() == InterruptionAssessment.Kind.LOST
                 || (assessment.kind() == InterruptionAssessment.Kind.FAILED
@@ -255,6 +272,7 @@ final class ResourceTracker {
                                         && step.plan().restartsAfter(other, resource));
     }
 
+    /// Whether the resource's latest result on the host is from a probe.
     private boolean isOnlyProbed(Step step, NodeName host) {
         return step.histories()
                 .latest(resource, host)

@@ -7,6 +7,7 @@ import java.util.List;
 ///
 /// @param resources     all that ran at some time, without clones and fence devices
 /// @param interruptions the oldest first
+/// @param decisions the number of saved inputs
 public record Review(
         Instant from,
         Instant until,

@@ -39,6 +39,9 @@ public final class ReviewBuilder {
         follow(input, isAfterGap);
     }
 
+    /// Returns the review. It includes the interruptions that have not ended, and those that the last input has only
+    /// planned.
+    ///
     /// @param later a CIB from after the last input, which shows whether the last plan was carried out
     public Review end(Optional<SavedInput> later) {
         later.ifPresent(it -> follow(it, false));
