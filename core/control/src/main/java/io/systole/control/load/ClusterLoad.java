@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// The measured load of all hosts with a current report, and the ranking of the moves that would relieve them. The host of a VM
 /// is taken from the CIB, not from the reports, so the loads are right as soon as a VM has moved.
 public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
-    /// A smaller gain in fullness is not worth a migration.
+    /// The least drop in [Host#fullness] that is worth a migration.
     private static final double LEAST_GAIN = 0.05;
 
     /// The fixed cost of a migration, in MiB. It is added to the VM's memory when moves are ranked.
@@ -46,8 +46,11 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
         }
     }
 
+    /// A running VM with its measured demand.
+    ///
     /// @param minutes since it arrived by a migration
     public record Vm(String resource, NodeName host, Amount demand, long minutes) {
+        /// Returns whether the VM has migrated so recently that automatic balancing leaves it alone.
         public boolean isResting() {
             return minutes < REST_MINUTES;
         }
@@ -67,6 +70,9 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
         return of(reports, places);
     }
 
+    /// Adds each VM's demand to the host on which it runs now. Just after a migration two hosts may report a VM. The report
+    /// of its present host is preferred; otherwise the VM counts as just arrived.
+    ///
     /// @param places where each resource runs
     public static ClusterLoad of(List<LoadReport> reports, Map<String, NodeName> places) {
         var hosts = new LinkedHashMap<NodeName, Host>();
@@ -121,6 +127,7 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
     /// Returns the worthwhile moves. Moves from the fullest host come first. Among the moves from one host, the best has the most
     /// gain for the least memory to copy.
     public List<Move> candidates(LoadLimits limits, Predicate<Vm> mayMove) {
+        // `source` is the fullness of the VM's host, and `worth` the gain for each MiB of cost.
         record Rated(Move move, double source, double worth) {}
         var found = new ArrayList<Rated>();
         for (Vm vm : vms) {

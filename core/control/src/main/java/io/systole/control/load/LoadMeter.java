@@ -27,8 +27,8 @@ public final class LoadMeter {
     /// The highest plausible CPU demand of a VM, in the same unit. It includes waiting time, and all vCPUs may wait for a core.
     private static final double MAX_VM = 4;
 
-    /// How long a VM that has left stays in the report.
-    private static final Duration HANDOVER = Duration.ofMinutes(3);
+    /// How long a VM that has left stays in the report, so that its new host can take over its mean.
+    private static final Duration KEEP_AFTER_DEPARTURE = Duration.ofMinutes(3);
 
     /// @param cpuSeconds the CPU time since any earlier moment. For a VM it includes the time spent waiting for a core
     /// @param memory     in MiB
@@ -49,11 +49,16 @@ public final class LoadMeter {
             double used = (now.cpuSeconds() - before.cpuSeconds()) / elapsed;
             if (used < 0 || used > maxCores) return this;
             if (seconds < PROVISIONAL_SECONDS) return new Mean(used, elapsed);
+            // The mean is a plain average until it covers MEAN_SECONDS.
             double weight = Math.min(1, elapsed / Math.min(MEAN_SECONDS, seconds + elapsed));
             return new Mean(cores + weight * (used - cores), seconds + elapsed);
         }
     }
 
+    /// The state of one VM.
+    ///
+    /// @param arrived when it came here by a migration; empty if no other host has reported it
+    /// @param seen the time of the last sample that had it
     private record Tracked(Mean mean, long memory, Optional<Instant> arrived, Instant seen) {}
 
     private final NodeName host;
@@ -65,8 +70,10 @@ public final class LoadMeter {
         this.host = host;
     }
 
+    /// Adds a sample to the means, and returns the new report.
+    ///
     /// @param reports the latest reports of all hosts. A VM that has just arrived takes its mean from its former host's report
-    /// @return empty after the first sample
+    /// @return empty for the first sample, because CPU use is the difference between two samples
     public Optional<LoadReport> add(Sample sample, List<LoadReport> reports) {
         Sample before = previous.orElse(sample);
         double elapsed = Duration.between(before.at(), sample.at()).toMillis() / 1000.0;
@@ -77,7 +84,7 @@ public final class LoadMeter {
                     Counter earlier = before.vms().get(resource);
                     Tracked known =
                             earlier == null || !vms.containsKey(resource)
-                                    ? first(resource, sample.at(), reports)
+                                    ? initialState(resource, sample.at(), reports)
                                     : vms.get(resource);
                     vms.put(
                             resource,
@@ -94,12 +101,14 @@ public final class LoadMeter {
                                     known.arrived(),
                                     sample.at()));
                 });
-        vms.values().removeIf(it -> it.seen().plus(HANDOVER).isBefore(sample.at()));
+        vms.values().removeIf(it -> it.seen().plus(KEEP_AFTER_DEPARTURE).isBefore(sample.at()));
         previous = Optional.of(sample);
         return other.seconds() == 0 ? Optional.empty() : Optional.of(report(sample));
     }
 
-    private Tracked first(String resource, Instant now, List<LoadReport> reports) {
+    /// Returns the state of a VM that is new here. If another host still reports the VM, it has migrated and keeps its
+    /// mean.
+    private Tracked initialState(String resource, Instant now, List<LoadReport> reports) {
         return reports.stream()
                 .filter(it -> !it.host().equals(host) && it.isFresh(now))
                 .flatMap(it -> it.vms().stream())

@@ -23,7 +23,10 @@ public final class AbortPolicy {
 
     private AbortPolicy() {}
 
+    /// Returns the first blocked work that justifies an abort. A fencing always does; other work only [#MAX_ABORTS] times.
+    ///
     /// @param earlier the work for which the migration of this VM has been aborted lately
+    /// @param blocked the work that waits for the migration
     static Optional<AbortReason> reason(List<UrgentWork> blocked, List<UrgentWork> earlier) {
         return blocked.stream()
                 .filter(work ->
@@ -50,6 +53,8 @@ public final class AbortPolicy {
                         OperationHistories.of(document).entries(host.value(), resource));
     }
 
+    /// Returns why the migration must not be aborted. One that `continuity` has not planned never is: Pacemaker's rules
+    /// restart a VM after a failed migration.
     public static Optional<Obstacle> obstacle(RunningMigration migration, Snapshot now) {
         boolean isPlannedByContinuity =
                 OperationHistories.of(now.document()).migrations(migration.resource()).stream()
@@ -64,6 +69,8 @@ public final class AbortPolicy {
         return isCancelled(migration.resource(), migration.source(), cluster.document());
     }
 
+    /// Returns whether an operator wants the VM to stay on `source`. `systole cancel` records that as a request to move the
+    /// VM to its own source or, during a drain, in an attribute of the drained host.
     public static boolean isCancelled(String primitive, NodeName source, Element document) {
         return MigrationRule.isRequested(document, primitive, source)
                 || Drain.cancelled(document, source).contains(primitive);

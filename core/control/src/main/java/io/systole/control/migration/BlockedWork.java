@@ -16,7 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Tracks the [UrgentWork], such as a fencing or a recovery, that Pacemaker's controller can't begin while a migration runs.
+/// Tracks the [UrgentWork], such as a fencing or a recovery, that Pacemaker's controller can't begin while a migration
+/// runs. [OutgoingMigration] passes it each new CIB, and [AbortPolicy] decides whether the work aborts the migration.
 final class BlockedWork {
     private final Snapshot before;
 
@@ -33,6 +34,7 @@ final class BlockedWork {
         this.planned = plannedIn(before);
     }
 
+    /// Plans for the changed cluster, to find the work that is due now.
     void update(Snapshot changed) {
         now = changed;
         due = now.schedule().urgentWork().stream().filter(it -> isWorthAnAbort(it.work())).toList();
@@ -53,7 +55,7 @@ final class BlockedWork {
     List<UrgentWork> stalled() {
         if (due.isEmpty()
                 || !due.stream().allMatch(it -> it.work() instanceof UrgentWork.Recovery)
-                || isOtherOperationPending()) return List.of();
+                || isNonMigrationPending()) return List.of();
         boolean wasFencing =
                 before.schedule().urgentWork().stream()
                         .anyMatch(it -> it.work() instanceof UrgentWork.Fencing);
@@ -63,6 +65,8 @@ final class BlockedWork {
                 .toList();
     }
 
+    /// Returns whether the work justifies an abort. Recoveries and probes do so only if a resource is probably down by a
+    /// failure.
     private boolean isWorthAnAbort(UrgentWork work) {
         return switch (work) {
             case UrgentWork.Fencing _, UrgentWork.Shutdown _, UrgentWork.RepeatedMonitor _ -> true;
@@ -86,7 +90,9 @@ final class BlockedWork {
                                                                 host.value(), resource)));
     }
 
-    /// Returns whether a failed migration has probably killed the VM. Most VMs keep running when their migration fails.
+    /// Returns whether a failed migration has probably killed the VM. Most VMs keep running when their migration fails. The
+    /// exceptions are a failure on the target, after the guest has left, and a source whose hypervisor no longer has the
+    /// guest.
     private boolean isProbablyDead(String vm) {
         var reports = MigrationReport.all(now.document());
         return OperationHistories.of(now.document()).migrations(vm).stream()
@@ -98,6 +104,8 @@ final class BlockedWork {
                                         && failed.isGuestGone()));
     }
 
+    /// Returns the urgent work of the cluster's plan. Each start or promotion in the plan counts as a recovery, even if it
+    /// is not urgent yet.
     private static Set<UrgentWork> plannedIn(Snapshot cluster) {
         var planned = new HashSet<UrgentWork>();
         cluster.schedule().urgentWork().forEach(it -> planned.add(it.work()));
@@ -111,7 +119,7 @@ final class BlockedWork {
         return planned;
     }
 
-    private boolean isOtherOperationPending() {
+    private boolean isNonMigrationPending() {
         var histories = OperationHistories.of(now.document());
         return histories.nodes().stream()
                 .filter(host -> CibValues.isOnline(now.document(), new NodeName(host)))

@@ -13,38 +13,43 @@ import java.util.Optional;
 /// guest more. The attempt is given up only when neither the pause nor the throttle can grow, and the remaining memory has
 /// stopped shrinking. Otherwise the migration may run to its timeout.
 final class ConvergenceController {
-    /// QEMU's default.
+    /// The pause that QEMU allows by default.
     private static final Duration FIRST_PAUSE = Duration.ofMillis(300);
 
+    /// The most that QEMU slows a guest down, in percent.
     private static final int MAX_THROTTLE = 99;
 
-    private final Duration limit;
+    private final Duration maxPause;
     private final boolean estimatesEnd;
     private final RemainingMemoryTrend trend = new RemainingMemoryTrend();
+    /// The pause that the hypervisor has accepted.
     private Duration allowed = FIRST_PAUSE;
+    /// The pause that the hypervisor should allow.
     private Duration wanted;
 
-    /// @param limit the longest pause; zero switches this controller off
+    /// @param maxPause the longest pause; zero switches this controller off
     /// @param estimatesEnd false if the time that is left is only that of the first pass, as with `xl`
-    ConvergenceController(Duration limit, boolean estimatesEnd) {
+    ConvergenceController(Duration maxPause, boolean estimatesEnd) {
         this.estimatesEnd = estimatesEnd;
-        this.limit = limit;
-        this.wanted = limit.isZero() ? allowed : capped(allowed);
+        this.maxPause = maxPause;
+        this.wanted = maxPause.isZero() ? allowed : capped(allowed);
     }
 
-    /// Returns a new pause to allow, if any. The same pause is returned again until [#allowed] confirms it.
+    /// Adds a sample of the progress, and returns a new pause to allow, if any. The same pause is returned again until
+    /// [#allowed(Duration)] confirms it.
     Optional<Duration> update(Hypervisor.Copying job, Instant now) {
-        boolean needsHelp = trend.add(job, now) && !trend.shrinksQuickly();
-        if (limit.isZero()) return Optional.empty();
-        if (needsHelp) wanted = capped(allowed.multipliedBy(2));
+        boolean hasSlowPassEnded = trend.add(job, now) && !trend.shrinksQuickly();
+        if (maxPause.isZero()) return Optional.empty();
+        if (hasSlowPassEnded) wanted = capped(allowed.multipliedBy(2));
         long throttle = job.progress().throttle().orElse(0);
-        boolean mayHelpMore = !allowed.equals(limit) || (throttle > 0 && throttle < MAX_THROTTLE);
-        if (mayHelpMore) trend.restart(now);
+        // A stall counts only from the moment when neither the pause nor the throttle can grow.
+        boolean canEscalate = !allowed.equals(maxPause) || (throttle > 0 && throttle < MAX_THROTTLE);
+        if (canEscalate) trend.restart(now);
         return Optional.of(wanted).filter(it -> !it.equals(allowed));
     }
 
     private Duration capped(Duration pause) {
-        return Collections.min(List.of(pause, limit));
+        return Collections.min(List.of(pause, maxPause));
     }
 
     /// Records that the hypervisor has accepted this pause.
@@ -52,9 +57,9 @@ final class ConvergenceController {
         allowed = pause;
     }
 
-    /// Returns whether the migration will not end.
+    /// Returns whether the migration can't converge: it has stalled, and needs a longer pause than the maximum.
     boolean isHopeless(Hypervisor.Copying job, Instant now) {
-        return !limit.isZero() && trend.isStalled(now) && job.pause().compareTo(limit) > 0;
+        return !maxPause.isZero() && trend.isStalled(now) && job.pause().compareTo(maxPause) > 0;
     }
 
     /// Returns whether the migration should end within this time. The remaining memory must also shrink quickly, because the

@@ -13,24 +13,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Interprets the [TaskFailure]s that the online hosts have published. They outlive their `systoled`, so a further failure says
-/// when that has ended or fallen silent.
+/// Collects the [TaskFailure]s that the online hosts have published. A host's report stays after its `systoled` has ended
+/// or fallen silent. In that case a further failure is added, which warns that the others may be out of date.
 public final class FailureReports {
     private FailureReports() {}
 
-    /// @param attributes with the failures, the loads, the prechecks and [HostSignals#ENDED]
+    /// @param attributes must include the failures, the loads, the prechecks and [HostSignals#ENDED]
     public static List<TaskFailure> of(ReportAttributes attributes, Element document, Instant now) {
         var failures = new ArrayList<TaskFailure>();
         for (var report : attributes.read(TaskFailure.TYPE, document, now))
             report.current()
                     .ifPresent(it -> {
-                        absence(attributes, report.host(), now).ifPresent(failures::add);
+                        daemonFailure(attributes, report.host(), now).ifPresent(failures::add);
                         failures.addAll(it);
                     });
         return List.copyOf(failures);
     }
 
-    private static Optional<TaskFailure> absence(
+    /// Returns a failure if the host's `systoled` has ended or fallen silent. A recorded end counts only if no report is
+    /// newer.
+    private static Optional<TaskFailure> daemonFailure(
             ReportAttributes attributes, NodeName host, Instant now) {
         var load = attributes.read(LoadReport.TYPE, host, now);
         var checks = attributes.read(PrecheckReport.TYPE, host, now);

@@ -18,6 +18,7 @@ public sealed interface HostPrecheckStatus {
     /// The host's `systoled` has ended so recently that it may only be restarting.
     record Restarting(List<PrecheckResult> results) implements HostPrecheckStatus {}
 
+    /// The host's `systoled` has ended, and has not come back. The results are its last ones.
     record Ended(List<PrecheckResult> results) implements HostPrecheckStatus {}
 
     /// There is no report, or it is too old.

@@ -14,6 +14,7 @@ public interface Hypervisor {
     ///
     /// @param parameters the parameters of its agent on this host
     record Guest(String resource, Map<String, String> parameters) {
+        /// Returns the hypervisor. The agent for libvirt has the parameter `config`; the one for `xl` has `xmfile` instead.
         public GuestKind kind() {
             return parameters.containsKey("config")
                     ? GuestKind.ofLibvirt(libvirtUri())
@@ -48,7 +49,8 @@ public interface Hypervisor {
             return progress.round().isEmpty();
         }
 
-        /// Returns the bytes that were left at QEMU's last scan for dirty pages. `remaining` falls to zero between two scans.
+        /// Returns the bytes that were left at QEMU's last scan for dirty pages. `remaining` falls to zero between two
+        /// scans, so they are also computed from the expected pause and the rate.
         long backlog() {
             return Math.max(remaining, pause.toMillis() * progress.rate().orElse(0) / 1000);
         }

@@ -12,13 +12,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Recognizes the migrations that have failed because a backup or a block job began just before them, for [MigrationSupervisor].
-/// They count as no attempt.
+/// Recognizes the migrations that have failed only because a backup or a block job began just before them.
+/// [MigrationSupervisor] reports such a failure as an abort. The failure is then *excused*: it does not count as a failed
+/// attempt.
 final class JobRefusals {
     /// How much later than the failure the job may be reported. libvirt refuses at once during a block job.
     private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
 
-    /// An attempt that does not count has no backoff. So if the scheduler can't wait for the job, further ones must count.
+    /// How many failures of one VM are excused within [#WINDOW]. An excused failure has no backoff, so without a limit a
+    /// scheduler that does not wait for the job would retry without a pause.
     private static final int MAX_EXCUSES = 3;
 
     private static final Duration WINDOW = Duration.ofHours(1);
@@ -33,13 +35,14 @@ final class JobRefusals {
         this.host = host;
     }
 
+    /// Remembers a failed `migrate_to`, in case the host reports a job of its VM soon.
     void failed(RecordedMigration operation, Instant now) {
         if (operation.isDeparture())
             recent.add(new Failure(operation.resource(), operation.transitionKey(), now));
     }
 
-    /// Returns the reports for the failures that turn out not to count. On a host that shuts down each one counts: only a
-    /// failure lets the VM be stopped before the host is fenced.
+    /// Excuses the recent failures of VMs that have a job, and returns a report for each, once. On a host that shuts down
+    /// nothing is excused: only a failure lets the VM be stopped before the host is fenced.
     List<MigrationReport> excuses(Snapshot now) {
         recent.removeIf(it -> it.at.plus(REPORT_DELAY).isBefore(now.now()));
         excused.removeIf(it -> it.at.plus(WINDOW).isBefore(now.now()));

@@ -49,7 +49,8 @@ final class LocalMigrationReports {
             if (RetainedMigrationError.isValid(key, histories)) validErrorKeys.add(key);
     }
 
-    /// Keeps only the reports with these transition keys, and the retained errors. The attribute follows with the next write.
+    /// Keeps only the reports with these transition keys, and the retained errors. The attribute itself changes only with
+    /// the next write.
     void retain(Set<String> keys) {
         errorKeysByTransitionKey.keySet().retainAll(keys);
         published.keySet().removeIf(it -> !keys.contains(it) && !validErrorKeys.contains(it));
@@ -59,6 +60,7 @@ final class LocalMigrationReports {
         if (!report.equals(published.get(report.key()))) write(List.of(report));
     }
 
+    /// Keeps a report that is not urgent for [#publishDeferred].
     void defer(MigrationReport report) {
         deferred.add(report);
     }

@@ -24,8 +24,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Supervises the live migrations of one host for `systoled`: tracks their progress, makes them converge or aborts them, and
-/// reports their results. Not thread-safe.
+/// Supervises the live migrations of one host for `systoled`: tracks their progress, makes them converge or aborts them,
+/// and reports their results. Not thread-safe.
+///
+/// This class finds the migrations in the CIB. An [OutgoingMigration] steers each one that leaves the host, and
+/// [LocalMigrationReports] passes the results to the scheduler. See "Aborting a migration" in ARCHITECTURE.md.
 public final class MigrationSupervisor {
     /// How long an abort counts towards the limit in [AbortPolicy].
     private static final Duration ABORT_WINDOW = Duration.ofHours(1);
@@ -39,11 +42,13 @@ public final class MigrationSupervisor {
     private final JobRefusals jobRefusals;
     private final Consumer<String> log;
 
-    /// By transition key.
+    /// The running migrations that leave this host, by transition key.
     private final Map<String, OutgoingMigration> outgoingMigrations = new LinkedHashMap<>();
 
+    /// The transition keys of the operations whose result has been seen, so that each is reported once.
     private final Set<String> ended = new HashSet<>();
     private final List<Yield> yields = new ArrayList<>();
+    /// Whether a migration is running on any online host.
     private boolean isAnyMigrating;
     private @Nullable Snapshot last;
 
@@ -83,6 +88,7 @@ public final class MigrationSupervisor {
         return !outgoingMigrations.isEmpty() || reports.hasDeferred();
     }
 
+    /// Processes a changed CIB.
     private void follow(Snapshot now) {
         var histories = OperationHistories.of(now.document());
         isAnyMigrating =
@@ -119,12 +125,14 @@ public final class MigrationSupervisor {
                 histories.migrations().stream().filter(it -> host.isSame(it.host())).toList();
         reports.follow(histories, own);
         for (RecordedMigration it : own)
+            // Report each new result once. Results in the first CIB are old. So are those in a
+            // history that the DC has rewritten, unless their migration is still supervised here.
             if (!it.isPending()
                     && ended.add(it.transitionKey())
                     && last != null
                     && (!it.entry().isRewritten()
                             || outgoingMigrations.containsKey(it.transitionKey()))
-                    && it.isPlannedByContinuity()) report(it, now);
+                    && it.isPlannedByContinuity()) reportResult(it, now);
         followDepartures(
                 own.stream().filter(it -> it.isDeparture() && it.isPending()).toList(), now);
         var keys = new HashSet<>(outgoingMigrations.keySet());
@@ -133,6 +141,8 @@ public final class MigrationSupervisor {
         reports.retain(keys);
     }
 
+    /// Begins to supervise the new `migrate_to` operations, and drops those that have ended. A migration whose record the
+    /// DC has erased while it runs stays supervised.
     private void followDepartures(List<RecordedMigration> pending, Snapshot now) {
         var running = new HashSet<String>();
         pending.forEach(it -> running.add(it.transitionKey()));
@@ -168,8 +178,11 @@ public final class MigrationSupervisor {
                                                 log)));
     }
 
-    private void report(RecordedMigration operation, Snapshot now) {
+    /// Reports what the agent does not record about an ended operation: the guest's pause after an arrival, or the
+    /// hypervisor's error after a failure.
+    private void reportResult(RecordedMigration operation, Snapshot now) {
         String key = operation.transitionKey();
+        // The VM has left, so its earlier aborts no longer count.
         if (operation.isDeparture() && !operation.hasFailed())
             yields.removeIf(it -> it.resource().equals(operation.resource()));
         if (!operation.isDeparture() && !operation.hasFailed())
@@ -180,6 +193,8 @@ public final class MigrationSupervisor {
                 Optional.ofNullable(outgoingMigrations.get(key))
                         .filter(OutgoingMigration::wasAborted)
                         .isPresent();
+        // Go on only if the agent says that the guest has not left. An abort has its report
+        // already.
         if (!operation.isDenied() || wasAborted) return;
         jobRefusals.failed(operation, now.now());
         if (publishExcuses(now).contains(key)) return;
@@ -196,6 +211,8 @@ public final class MigrationSupervisor {
         else error.ifPresent(it -> reports.publish(new MigrationReport.Failed(key, it)));
     }
 
+    /// Reports the failures that only a backup or a block job has caused; see [JobRefusals].
+    ///
     /// @return the keys of the failed operations that count as no attempt
     private List<String> publishExcuses(Snapshot now) {
         List<MigrationReport> excuses = jobRefusals.excuses(now);

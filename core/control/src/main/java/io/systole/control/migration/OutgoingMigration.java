@@ -16,6 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Supervises one `migrate_to` that runs on this host, for [MigrationSupervisor]: raises its allowed pause, or aborts it.
+///
+/// [#changed] finds in each new CIB whether an abort is allowed, and whether the cluster needs one. [#update] runs every
+/// second, queries the hypervisor, and acts.
 final class OutgoingMigration {
     /// How long a migration that is about to end may delay urgent work.
     private static final Duration GRACE = Duration.ofSeconds(2);
@@ -29,7 +32,7 @@ final class OutgoingMigration {
     private static final Duration USUAL_SILENCE = Duration.ofSeconds(15);
 
     /// How long Pacemaker's controller may take to begin the next step of a transition.
-    private static final Duration USUAL_GAP = Duration.ofSeconds(5);
+    private static final Duration MAX_STEP_DELAY = Duration.ofSeconds(5);
 
     private final String key;
     private final boolean wasPlannedByContinuity;
@@ -43,6 +46,7 @@ final class OutgoingMigration {
     private final Consumer<String> log;
     private final Set<String> logged = new HashSet<>();
 
+    /// Whether an abort would leave the VM running on this host, by the latest CIB.
     private boolean mayAbort;
 
     /// Whether the migration may be aborted just before its timeout. Unlike `mayAbort`, this is also true while the source is
@@ -52,7 +56,8 @@ final class OutgoingMigration {
     /// The timeout of the migration. A shutdown of the host may shorten it.
     private Duration timeout;
 
-    /// A reason that leads to an abort only if nothing changes for some time.
+    /// A recovery that is due but has not begun. It leads to an abort only if the CIB does not change for
+    /// [#MAX_STEP_DELAY].
     private Optional<AbortReason> stallAbortReason = Optional.empty();
 
     private Instant changedAt;
@@ -60,7 +65,8 @@ final class OutgoingMigration {
     /// A reason to abort without waiting for a stall: a cancellation, or new urgent work.
     private Optional<AbortReason> urgentAbortReason = Optional.empty();
 
-    private Optional<Instant> demandedAt = Optional.empty();
+    /// When urgent work first called for an abort. [#GRACE] counts from then.
+    private Optional<Instant> graceBegan = Optional.empty();
     private Optional<AbortReason> aborted = Optional.empty();
     private Optional<String> problem = Optional.empty();
     private @Nullable Instant answeredAt;
@@ -108,6 +114,8 @@ final class OutgoingMigration {
                 && AbortPolicy.mayBeHiddenOn(migration.source(), resource(), now.document());
     }
 
+    /// Processes a changed CIB.
+    ///
     /// @param earlier the work for which earlier attempts have been aborted
     void changed(Snapshot now, List<UrgentWork> earlier) {
         var running = now.observe().runningMigration(resource());
@@ -133,9 +141,11 @@ final class OutgoingMigration {
         changedAt = now.now();
     }
 
+    /// Queries the hypervisor, and raises the allowed pause or aborts the migration if that is due.
+    ///
     /// @return the progress, if the hypervisor reports it
     Optional<MigrationProgress> update(Instant now) {
-        Optional<Hypervisor.Copying> job = job(now);
+        Optional<Hypervisor.Copying> job = queryJob(now);
         if (aborted.isEmpty()) {
             job.flatMap(it -> convergence.update(it, now)).ifPresent(this::allow);
             if (mayAbort) reasonToAbort(job, now).ifPresent(this::abort);
@@ -146,13 +156,14 @@ final class OutgoingMigration {
 
     private Optional<AbortReason> reasonToAbort(Optional<Hypervisor.Copying> job, Instant now) {
         return urgentAbortReason
-                .or(() -> stallAbortReason.filter(_ -> !now.isBefore(changedAt.plus(USUAL_GAP))))
-                .filter(it -> it instanceof AbortReason.Cancelled || !isInGrace(job, now))
+                .or(() -> stallAbortReason.filter(_ -> !now.isBefore(changedAt.plus(MAX_STEP_DELAY))))
+                .filter(it -> it instanceof AbortReason.Cancelled || !beginOrContinueGrace(job, now))
                 .or(() -> job.filter(it -> convergence.isHopeless(it, now)).map(this::tooBusy))
                 .or(() -> outOfTime(job, now));
     }
 
-    private Optional<Hypervisor.Copying> job(Instant now) {
+    /// Returns the progress if memory is being copied. Sets `problem` if the hypervisor has not answered for too long.
+    private Optional<Hypervisor.Copying> queryJob(Instant now) {
         if (answeredAt == null) answeredAt = now;
         problem = Optional.empty();
         return switch (hypervisor.job(guest)) {
@@ -187,9 +198,10 @@ final class OutgoingMigration {
         }
     }
 
-    private boolean isInGrace(Optional<Hypervisor.Copying> job, Instant now) {
-        if (demandedAt.isEmpty()) demandedAt = Optional.of(now);
-        return now.isBefore(demandedAt.get().plus(GRACE))
+    /// Returns whether urgent work should wait, because the migration is about to end. The first call begins the [#GRACE].
+    private boolean beginOrContinueGrace(Optional<Hypervisor.Copying> job, Instant now) {
+        if (graceBegan.isEmpty()) graceBegan = Optional.of(now);
+        return now.isBefore(graceBegan.get().plus(GRACE))
                 && job.filter(it -> convergence.endsWithin(it, GRACE)).isPresent();
     }
 
@@ -199,6 +211,7 @@ final class OutgoingMigration {
                 job.pause(), migration.maxPause(), LenientParser.atLeast(speed, 0) > 0);
     }
 
+    /// Returns a reason to abort if the timeout is near, unless the migration should end with [#GRACE] to spare.
     private Optional<AbortReason> outOfTime(Optional<Hypervisor.Copying> job, Instant now) {
         Duration left = Duration.between(now, migration.since().plus(timeout));
         boolean isLate =

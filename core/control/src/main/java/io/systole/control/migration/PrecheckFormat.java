@@ -52,8 +52,10 @@ public final class PrecheckFormat {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /// Parses what [#finding] has formatted. Returns empty for an unknown kind.
     public static Optional<PrecheckResult> result(String vm, String finding) {
         String resource = ForeignText.name(vm);
+        // The appended spaces ensure three words, even if the details are missing.
         String[] words = (finding + "  ").split(" ", 3);
         return switch (words[0]) {
             case "defines" ->
@@ -84,7 +86,8 @@ public final class PrecheckFormat {
         };
     }
 
-    /// An unknown reason, from a later version of Systole, still means that the precheck has not run.
+    /// Parses an `unchecked` result. An unknown reason, from a later version of Systole, is read as `FILES`, because it
+    /// still means that the precheck has not run.
     private static PrecheckResult unchecked(
             String resource, String reason, String[] targetAndDetail) {
         return new PrecheckResult.Unchecked(

@@ -38,17 +38,17 @@ public final class PrecheckPolicy {
     /// parameter `config`, too.
     public static Set<String> vms(Cib cib) {
         return cib.configuration().resources().stream()
-                .flatMap(PrecheckPolicy::singlePrimitives)
+                .flatMap(PrecheckPolicy::unclonedPrimitives)
                 .filter(it -> it.agent().isLibvirtOrXen())
                 .map(PrimitiveDefinition::id)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static Stream<PrimitiveDefinition> singlePrimitives(ResourceDefinition resource) {
+    private static Stream<PrimitiveDefinition> unclonedPrimitives(ResourceDefinition resource) {
         return switch (resource) {
             case PrimitiveDefinition primitive -> Stream.of(primitive);
             case GroupDefinition group ->
-                    group.members().stream().flatMap(PrecheckPolicy::singlePrimitives);
+                    group.members().stream().flatMap(PrecheckPolicy::unclonedPrimitives);
             case ResourceDefinition.CloneDefinition _, ResourceDefinition.BundleDefinition _ ->
                     Stream.empty();
         };
@@ -76,7 +76,8 @@ public final class PrecheckPolicy {
     }
 
     /// Selects the VMs whose files must be on the host now. A VM is left out if the cluster has yet to start its storage or
-    /// bridge on this host, because these would look missing.
+    /// bridge on this host, because these would look missing. Another VM among its needs provides neither, and so is not
+    /// waited for.
     public static List<Hypervisor.Guest> checkable(
             List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
         var needs = new DependencyGraph(cluster.cib());
@@ -90,11 +91,11 @@ public final class PrecheckPolicy {
                                         && !it.failed())
                         .map(PrimitiveState::id)
                         .collect(Collectors.toSet());
-        Set<String> machines = new HashSet<>(cluster.observe().configured().vms());
+        Set<String> vms = new HashSet<>(cluster.observe().configured().vms());
         return guests.stream()
                 .filter(vm ->
                         needs.localNeeds(vm.resource()).stream()
-                                .allMatch(it -> ready.contains(it) || machines.contains(it)))
+                                .allMatch(it -> ready.contains(it) || vms.contains(it)))
                 .toList();
     }
 
@@ -109,6 +110,7 @@ public final class PrecheckPolicy {
         return guests.stream().filter(it -> here.contains(it.resource())).toList();
     }
 
+    /// Returns the prechecks that have not run: those of hosts whose report is not current, and those that the hosts name.
     public static List<MissedPrecheck> missed(Map<NodeName, HostPrecheckStatus> statuses) {
         var missed = new ArrayList<MissedPrecheck>();
         statuses.forEach((host, status) -> {
@@ -157,6 +159,9 @@ public final class PrecheckPolicy {
         return found;
     }
 
+    /// Returns the problems of migrations, by comparing each host's results for a VM with those of the host on which it
+    /// runs.
+    ///
     /// @param results by the host that has reported them
     public static List<MigrationProblem> problems(
             Map<NodeName, List<PrecheckResult>> results, Element document) {
@@ -192,6 +197,10 @@ public final class PrecheckPolicy {
         return List.copyOf(problems);
     }
 
+    /// Returns the problem that one result of `host` shows, if any.
+    ///
+    /// @param source the host on which the VM runs
+    /// @param atSource the results of that host for the VM
     private static Optional<MigrationProblem> problem(
             PrecheckResult result,
             NodeName host,
@@ -205,7 +214,8 @@ public final class PrecheckPolicy {
                     Optional.of(new MigrationProblem(vm, target, Kind.UNREACHABLE, error))
                             .filter(_ -> isSource);
             // If the VM's own host lacks the same thing, the guest evidently runs without it: a
-            // bridge may be isolated on purpose, and a disk may have been detached.
+            // bridge may be isolated on purpose, and a disk may have been detached. A missing
+            // definition or saved state is never harmless.
             case PrecheckResult.Lacks(var vm, var kind, var subject) ->
                     Optional.of(new MigrationProblem(vm, host, kind, subject))
                             .filter(_ ->

@@ -28,7 +28,7 @@ public record PrecheckReport(Instant at, long request, String boot, List<Prechec
             new ReportType<>("systole-checks", (_, text) -> parse(text), PrecheckReport::format)
                     .expiringAfter(INTERVAL.plusMinutes(5), PrecheckReport::at);
 
-    /// In bytes. Linux limits an argument to 128 KiB.
+    /// The longest value, in bytes. It is passed to a tool as one argument, which Linux limits to 128 KiB.
     private static final int MAX_LENGTH = 100_000;
 
     public static long highestRequest(Map<NodeName, Long> requests) {
@@ -61,8 +61,8 @@ public record PrecheckReport(Instant at, long request, String boot, List<Prechec
         return text.toString();
     }
 
-    /// Earlier versions of Systole understand only entries with one VM. So only warnings, which are many and alike, list several
-    /// VMs in one entry.
+    /// Returns the entries of the value. Earlier versions of Systole understand only entries with one VM. So only warnings,
+    /// which are many and alike, list several VMs in one entry.
     private List<String> entries() {
         var entries = new ArrayList<String>();
         var shared = new LinkedHashMap<String, List<String>>();

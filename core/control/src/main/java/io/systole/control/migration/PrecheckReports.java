@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// Interprets the [PrecheckReport]s of the online hosts: what they have found, and whether they have answered the latest request.
 ///
-/// @param attributes with [PrecheckReport#TYPE] and [HostSignals#ENDED]
+/// @param attributes must include [PrecheckReport#TYPE] and [HostSignals#ENDED]
 public record PrecheckReports(ReportAttributes attributes, Element document, Instant now) {
     /// How long a `systoled` that has ended is assumed to be restarting.
     private static final Duration RESTART = Duration.ofMinutes(1);
@@ -41,7 +41,7 @@ public record PrecheckReports(ReportAttributes attributes, Element document, Ins
         var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
         var boots = new TreeMap<String, String>();
         for (HostReport<PrecheckReport> report : reports()) {
-            HostPrecheckStatus answer = answer(report, latest);
+            HostPrecheckStatus answer = statusOf(report, latest);
             answers.put(report.host(), answer);
             if (!answer.results().isEmpty()) results.put(report.host(), answer.results());
             if (!(answer instanceof HostPrecheckStatus.Ended))
@@ -66,7 +66,7 @@ public record PrecheckReports(ReportAttributes attributes, Element document, Ins
     public boolean isAwaited(Request request) {
         return reports().stream()
                 .anyMatch(it ->
-                        switch (answer(it, request)) {
+                        switch (statusOf(it, request)) {
                             case HostPrecheckStatus.Late _, HostPrecheckStatus.Restarting _ -> true;
                             case HostPrecheckStatus.Current _ ->
                                     !it.current().orElseThrow().isFinal();
@@ -96,7 +96,8 @@ public record PrecheckReports(ReportAttributes attributes, Element document, Ins
         return attributes.read(PrecheckReport.TYPE, document, now);
     }
 
-    private HostPrecheckStatus answer(HostReport<PrecheckReport> reported, Request request) {
+    /// Returns how current a host's report is. A recorded end of `systoled` counts only if the report is not newer.
+    private HostPrecheckStatus statusOf(HostReport<PrecheckReport> reported, Request request) {
         if (!(reported instanceof HostReport.Current<PrecheckReport>(var host, var report)))
             return new HostPrecheckStatus.Missing();
         List<PrecheckResult> results = report.results();

@@ -10,18 +10,22 @@ import java.util.Optional;
 public sealed interface PrecheckResult {
     String resource();
 
+    /// The host has the VM's definition, which names this domain.
+    ///
     /// @param checksum of the definition without comments and white space
     record Defined(String resource, String checksum, String domain) implements PrecheckResult {}
 
-    /// Something is wrong on the host that reports it.
+    /// The host lacks something that the VM needs, such as the file or bridge `subject`.
     record Lacks(String resource, MigrationProblem.Kind kind, String subject)
             implements PrecheckResult {}
 
     /// The host starts the VM when it boots, because of this file.
     record Autostarts(String resource, String file) implements PrecheckResult {}
 
+    /// The host has found a risk in the VM's definition, storage or state. It becomes a [VmFinding].
     record Found(String resource, VmFinding.Kind kind, String subject) implements PrecheckResult {}
 
+    /// The host can't open the connection by which the VM would migrate to `target`.
     record Unreachable(String resource, NodeName target, String error) implements PrecheckResult {}
 
     /// The host could not run a precheck.

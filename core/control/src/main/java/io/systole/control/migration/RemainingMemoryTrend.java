@@ -14,11 +14,14 @@ final class RemainingMemoryTrend {
     /// A pass is an improvement on an earlier pass if its peak is below this share of the earlier peak.
     private static final double SMALLER = 0.98;
 
+    /// The backlog shrinks quickly if a pass has less than this share of the previous peak.
     private static final double CLEARLY_SMALLER = 0.9;
 
+    /// A stall takes at least this many passes, and at least [#STALLED_TIME], without a new lowest peak.
     private static final int STALLED_PASSES = 3;
     private static final Duration STALLED_TIME = Duration.ofSeconds(20);
 
+    /// The bytes that had been sent when the current pass began; -1 during the first pass.
     private long sentBeforePass = -1;
     private long peak;
     private long lastPeak = Long.MAX_VALUE;
@@ -30,6 +33,8 @@ final class RemainingMemoryTrend {
     private int passesSinceLowest;
     private @Nullable Instant lowestAt;
 
+    /// Adds a sample of the progress.
+    ///
     /// @return whether a pass has ended
     boolean add(Hypervisor.Copying job, Instant now) {
         if (job.isFirstPass()) return false;

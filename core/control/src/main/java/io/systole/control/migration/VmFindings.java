@@ -30,6 +30,7 @@ public final class VmFindings {
     public static List<VmFinding> of(Snapshot cluster) {
         Element document = cluster.document();
         var found = new ArrayList<>(cluster.reports().prechecks().findings());
+        // An obstacle to migration is no risk for a VM that is not meant to migrate.
         found.removeIf(it ->
                 (it.kind() == Kind.CANNOT_MIGRATE || it.kind() == Kind.SNAPSHOTS)
                         && !cluster.observe()
@@ -67,6 +68,8 @@ public final class VmFindings {
         return new VmFinding(vm, finding.host(), finding.kind(), finding.subject(), domain, kind);
     }
 
+    /// Returns the findings in the hosts' precheck results, and one for each VM that no other host could start.
+    ///
     /// @param results by the host that has reported them
     public static List<VmFinding> reported(
             Map<NodeName, List<PrecheckResult>> results, Element document) {
@@ -112,7 +115,9 @@ public final class VmFindings {
         return List.copyOf(found);
     }
 
-    /// A host keeps the state files of a guest that has left it, and its report may be older than the departure.
+    /// Returns whether a finding counts on the host that reports it. Libvirt's own definition is a risk only where the VM
+    /// does not run. Findings about the guest's state, pause or jobs count only where it runs: a host keeps the state files
+    /// of a guest that has left it, and its report may be older than the departure.
     ///
     /// @param isHome whether the VM runs on the reporting host, or nowhere
     private static boolean applies(Kind kind, boolean isHome) {

@@ -16,6 +16,7 @@ public final class Columns {
     /// The maximum column width. A longer cell, such as an error message, shifts only the rest of its own row.
     private static final int WIDEST = 80;
 
+    /// The width below which [#within] does not shrink a column.
     private static final int NARROWEST = 20;
 
     private Columns() {}

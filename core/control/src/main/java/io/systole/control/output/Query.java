@@ -34,6 +34,7 @@ public sealed interface Query {
     /// Returns an error message if the query has a name that the cluster does not know.
     Optional<String> unknownNameError(Snapshot cluster);
 
+    /// Parses the result of [#words]. Returns empty for an unknown command, or a wrong number of arguments.
     static Optional<Query> of(List<String> words) {
         return Optional.ofNullable(
                 switch (words.isEmpty() ? "" : words.getFirst() + " " + words.size()) {

@@ -24,13 +24,14 @@ import java.util.stream.Collectors;
 
 /// Formats the output of `systole status`, with one line for each host and VM.
 public final class StatusTable {
-    private static final int BAR = 24;
+    private static final int PROGRESS_BAR_WIDTH = 24;
     private static final int MOST_FINDINGS = 10;
 
     private final ClusterView view;
     private final List<HostStatus> hosts;
     private final List<VmRow> vms;
     private final AnsiColors colors;
+    /// The width of a column of names.
     private final int width;
 
     public StatusTable(
@@ -47,11 +48,12 @@ public final class StatusTable {
 
     /// Returns the whole output: the protection verdict, the tables and the notes.
     public static String of(
-            ClusterStatus status, ClusterView view, AnsiColors ink, Display display) {
-        var machines = status.vms().stream().map(it -> VmRow.of(it, status)).toList();
-        var table = new StatusTable(view, status.hosts(), machines, ink);
+            ClusterStatus status, ClusterView view, AnsiColors colors, Display display) {
+        var vmRows = status.vms().stream().map(it -> VmRow.of(it, status)).toList();
+        var table = new StatusTable(view, status.hosts(), vmRows, colors);
         var lines = table.obstacles(false);
         MaintenanceText.summary(view.snapshot()).ifPresent(lines::add);
+        // The notes leave out what the protection verdict in the first line says already.
         MaintenanceText.next(view.snapshot())
                 .filter(it -> !status.protection().remedy().equals(Optional.of(it)))
                 .ifPresent(lines::add);
@@ -112,7 +114,9 @@ public final class StatusTable {
         return lines;
     }
 
-    /// Returns why hosts can't be emptied. Hosts that only VMs in doubt block are included if `withDoubts`.
+    /// Returns why hosts can't be emptied.
+    ///
+    /// @param withDoubts whether to include the hosts that are blocked only by VMs in doubt
     private List<String> obstacles(boolean withDoubts) {
         var lines = new ArrayList<String>();
         for (HostStatus host : hosts)
@@ -132,7 +136,7 @@ public final class StatusTable {
         for (HostStatus host : hosts)
             lines.add(
                     padded(host.name().value())
-                            + brief(host)
+                            + hostState(host)
                             + vmCountOn(host.name())
                             + loads.stream()
                                     .filter(it -> it.host().equals(host.name()))
@@ -216,15 +220,15 @@ public final class StatusTable {
     }
 
     private String state(VmRow vm) {
-        return word(vm) + vm.note().map(note -> ", " + note).orElse("");
+        return stateText(vm) + vm.note().map(note -> ", " + note).orElse("");
     }
 
-    private String word(VmRow vm) {
+    private String stateText(VmRow vm) {
         return switch (vm.state()) {
             case RUNNING -> vm.isSuspended() ? colors.bad("suspended") : colors.good("running");
             case MIGRATING ->
                     colors.busy("migrating" + target(vm))
-                            + share(vm)
+                            + progress(vm)
                             + vm.details().stream().map(", "::concat).collect(Collectors.joining());
             case UNHEALTHY -> colors.bad("unhealthy");
             case STARTING -> colors.busy("starting");
@@ -237,7 +241,7 @@ public final class StatusTable {
     }
 
     /// Returns the host's state, such as `empty · may be shut down`.
-    private String brief(HostStatus host) {
+    private String hostState(HostStatus host) {
         String remaining = host.drain().map(it -> String.join(", ", it.remaining())).orElse("");
         String stay =
                 host.drain().filter(it -> it.remaining().size() > 1).isPresent()
@@ -249,18 +253,17 @@ public final class StatusTable {
             case REFILLING -> colors.busy("gets back " + remaining);
             case SHUTTING_DOWN -> colors.busy("shutting down");
             case DRAINING -> colors.busy("draining · not safe to power off");
-            case BLOCKED ->
-                    view.host(host.name()) instanceof HostState.Blocked doubted
-                                    && doubted.isInDoubt()
-                            ? colors.bad("not safe to power off · " + remaining + " in doubt")
-                            : view.host(host.name()) instanceof HostState.Blocked it
-                                            && it.awaitsRetry()
-                                    ? colors.busy("draining · waits for the next attempt")
-                                    : view.host(host.name()) instanceof HostState.Blocked waiting
-                                                    && waiting.awaitsJob()
-                                            ? colors.busy(
-                                                    "draining · waits for a backup or block job")
-                                            : colors.bad("can't be emptied: " + remaining + stay);
+            case BLOCKED -> {
+                if (view.host(host.name()) instanceof HostState.Blocked blocked) {
+                    if (blocked.isInDoubt())
+                        yield colors.bad("not safe to power off · " + remaining + " in doubt");
+                    if (blocked.awaitsRetry())
+                        yield colors.busy("draining · waits for the next attempt");
+                    if (blocked.awaitsJob())
+                        yield colors.busy("draining · waits for a backup or block job");
+                }
+                yield colors.bad("can't be emptied: " + remaining + stay);
+            }
             case EMPTY, OFF -> {
                 if (!host.mayShutDown())
                     yield colors.bad("empty · " + ShutdownText.brief(view.shutdown(host.name())));
@@ -281,15 +284,16 @@ public final class StatusTable {
         return vm.target().map(host -> " to " + host).orElse("");
     }
 
-    private String share(VmRow vm) {
+    /// Returns the progress bar of a migration, or how long it has lasted if its progress is unknown.
+    private String progress(VmRow vm) {
         if (vm.share().isEmpty())
             return vm.lasted().map(it -> ", for " + it.toSeconds() + " s").orElse("");
         int percent = vm.share().get();
-        int full = percent * BAR / 100;
+        int full = percent * PROGRESS_BAR_WIDTH / 100;
         int gap = width - vm.target().map(host -> host.value().length()).orElse(0);
         return " ".repeat(Math.max(1, gap))
                 + colors.busy("█".repeat(full))
-                + colors.faint("░".repeat(BAR - full))
+                + colors.faint("░".repeat(PROGRESS_BAR_WIDTH - full))
                 + " %3d %%".formatted(percent);
     }
 

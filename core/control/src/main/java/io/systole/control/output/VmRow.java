@@ -18,6 +18,7 @@ import java.util.Optional;
 /// @param share  how much of the migration is done, in percent, if known
 /// @param lasted how long the migration has lasted, if known
 /// @param details of the migration, such as its timeout
+/// @param isSuspended whether the hypervisor reports the guest as paused or suspended, which the cluster does not notice
 public record VmRow(
         String name,
         Optional<NodeName> host,
@@ -50,6 +51,7 @@ public record VmRow(
         return of(resource, resource.note(), Optional.empty(), false);
     }
 
+    /// Returns the row of a VM. A note that the protection verdict above the table has already is not repeated.
     static VmRow of(PlacedResource vm, ClusterStatus status) {
         String summary = status.protection().sentence();
         return of(

@@ -7,11 +7,16 @@ import java.util.Optional;
 /// The verdict on whether the cluster keeps its quorum if a host is shut down.
 public sealed interface ShutdownSafety {
 
+    /// The other hosts keep the quorum, or don't need it.
+    ///
     /// @param waitsForAll the other hosts would not regain the quorum after a restart, while this one is off
     record Harmless(boolean waitsForAll) implements ShutdownSafety {}
 
+    /// The other hosts would lose the quorum, or SBD would reset the last one.
+    ///
     /// @param others further hosts that may shut down at any time, so that their votes are not counted either
     /// @param left   the votes that remain without this host and the `others`
+    /// @param then what the remaining hosts would do
     record CostsQuorum(List<NodeName> others, int left, int needed, QuorumLoss then)
             implements ShutdownSafety {
         /// Returns whether the votes would suffice for Corosync, but not for SBD.

@@ -23,6 +23,7 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
         BRIDGE_DOWN,
         UNREACHABLE,
         DEFINITION_OUTDATED,
+        /// The host can't give the guest its saved TPM state or UEFI variables.
         STATE_UNAVAILABLE
     }
 

@@ -47,6 +47,7 @@ public record MigrationProgress(
     private static Map<String, MigrationProgress> parse(String text) {
         var migrations = new TreeMap<String, MigrationProgress>();
         for (String each : text.split(",")) {
+            // The last two values are optional, so placeholders are appended for them.
             String[] words = (each + " - -").split(" ");
             if (words.length < 6 || !words[1].matches("[01]\\.\\d+")) continue;
             migrations.put(

@@ -27,6 +27,7 @@ public record MissedPrecheck(
         detail = ForeignText.plain(detail);
     }
 
+    /// Why a precheck is missing. [MissedPrecheck#warning] has the sentence for each.
     public enum Reason {
         REPORTS_UNREADABLE,
         NO_REPORT,
@@ -59,6 +60,7 @@ public record MissedPrecheck(
         return isOnTheWay && (resources.isEmpty() || resources.contains(vm));
     }
 
+    /// Returns a copy that concerns only these VMs.
     public MissedPrecheck about(List<String> vms) {
         return new MissedPrecheck(reason, host, vms, target, detail);
     }

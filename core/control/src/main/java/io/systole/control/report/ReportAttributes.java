@@ -14,8 +14,8 @@ import java.util.TreeMap;
 /// @param values by the name of the attribute, then by the name of the host
 /// @param error  why the attributes could not be read
 public record ReportAttributes(Map<String, Map<String, String>> values, Optional<String> error) {
-    /// The reports that each snapshot has. Clusters and the API pass them on without knowing their formats, and every user of the
-    /// API can read them.
+    /// The types of report that each snapshot contains. Implementations of `Cluster` and the API pass them on without
+    /// knowing their formats, and every user of the API can read them.
     public static final List<ReportType<?>> TYPES = List.of(LoadReport.TYPE);
 
     /// For a saved CIB, or a simulated cluster without daemons.

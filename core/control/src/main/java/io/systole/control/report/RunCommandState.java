@@ -13,6 +13,7 @@ public enum RunCommandState {
     /// How often the lease is renewed. Each renewal is a line in the log of every host.
     public static final Duration RENEWAL = Duration.ofMinutes(1);
 
+    /// How long a renewal is valid. This is long enough for one renewal to be missed.
     private static final Duration LEASE = Duration.ofSeconds(150);
 
     public static RunCommandState of(Instant renewed, Instant now) {

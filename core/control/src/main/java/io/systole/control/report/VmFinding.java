@@ -40,7 +40,9 @@ public record VmFinding(
         this(resource, host, kind, subject, Optional.empty(), Optional.empty());
     }
 
-    /// The kinds, the worst first. `status` shows those up to [#DISK_JOB].
+    /// The kinds, the worst first; [VmFinding#describe] has the meaning of each. The order matters: those up to
+    /// [#LIBVIRT_CHANGED] leave the cluster unprotected, `status` shows those up to [#DISK_JOB], and those from
+    /// [#NO_ACPI_SHUTDOWN] on are only advice.
     public enum Kind {
         DISK_OUTDATED,
         MOUNT_HANGS,
@@ -74,7 +76,7 @@ public record VmFinding(
         UNMANAGED,
         NOT_CHECKED;
 
-        /// Returns whether it is no fault by itself.
+        /// Returns whether such a finding is only a suggestion or a remark, and no fault.
         public boolean isAdvice() {
             return this == DISK_JOB || compareTo(NO_ACPI_SHUTDOWN) >= 0;
         }
@@ -88,6 +90,7 @@ public record VmFinding(
             return compareTo(DISK_JOB) <= 0;
         }
 
+        /// Returns whether the guest's TPM state or UEFI variables could be lost.
         public boolean isOfState() {
             return this == TPM_VOLATILE || this == STATE_LOCAL || this == STATE_NOT_SAVED;
         }
@@ -133,6 +136,7 @@ public record VmFinding(
 
     /// Returns the finding as a sentence without its full stop.
     public String describe() {
+        // In the templates, %1$s is the VM, %2$s the host and %3$s the subject.
         String template =
                 switch (kind) {
                     case DISK_OUTDATED -> "a start of %1$s would lose data: %3$s";
@@ -186,6 +190,7 @@ public record VmFinding(
     /// Returns what would happen, and what to do.
     public String advice() {
         GuestKind guest = hypervisor.orElseGet(() -> GuestKind.ofLibvirt(""));
+        // Only some hypervisors let `edit --from-guest` copy a guest's devices into its definition.
         boolean adopts = guest.has(GuestCapability.ADOPTED_DEVICES);
         String command =
                 kind == Kind.PAUSED
@@ -252,6 +257,7 @@ public record VmFinding(
     /// Returns [#describe] as a full sentence.
     public String sentence() {
         String text = describe();
+        // A name at the beginning of the sentence keeps its case.
         boolean beginsWithName =
                 Stream.of(resource, where(), subject, "libvirt")
                                 .anyMatch(it -> !it.isEmpty() && text.startsWith(it))

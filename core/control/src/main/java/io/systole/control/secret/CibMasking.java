@@ -50,14 +50,17 @@ public final class CibMasking {
                         : ReplacedDigests.between(
                                 CibReader.fromTree(document), CibReader.fromTree(masked), now);
         return TreeEdit.existingChild(
-                masked, child -> child.is("status"), status -> status(status, digests, secrets));
+                masked, child -> child.is("status"), status -> maskedStatus(status, digests, secrets));
     }
 
-    private static Element status(Element element, Map<String, String> digests, Secrets secrets) {
+    /// Masks the secrets in the agents' messages and in attribute values of the status section, and replaces the digests.
+    ///
+    /// @param digests maps each digest of true parameters to the digest of the masked ones
+    private static Element maskedStatus(Element element, Map<String, String> digests, Secrets secrets) {
         Element result =
                 element.withChildren(
                         element.children().stream()
-                                .map(child -> status(child, digests, secrets))
+                                .map(child -> maskedStatus(child, digests, secrets))
                                 .toList());
         for (var attribute : element.attributes().entrySet()) {
             String name = attribute.getKey();
@@ -117,6 +120,8 @@ public final class CibMasking {
                                                                     .map(ConfiguredValues::of)
                                                                     .orElse(Map.of()));
                             String original = source.get(place);
+                            // A partly masked value is restored only if the client has left its
+                            // other parts unchanged.
                             if (original != null
                                     && (value.equals(mask.group())
                                             || value.equals(
