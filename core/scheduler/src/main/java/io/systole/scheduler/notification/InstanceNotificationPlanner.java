@@ -21,6 +21,8 @@ import java.util.Optional;
 /// Adds the `notify` operations of a clone's individual instances to the draft, between the pseudo-actions that [Notifications]
 /// has planned.
 final class InstanceNotificationPlanner {
+    /// The priority of steps that the controller begins even in an aborted transition. With it, instances are still
+    /// notified of an operation that has already happened.
     private static final int INFINITY = 1_000_000;
 
     private final PlanDraft draft;
@@ -35,7 +37,11 @@ final class InstanceNotificationPlanner {
         this.topLevel = topLevel;
     }
 
-    /// @param isPlanned whether any instance has this task in the transition
+    /// Adds the notifications of one task for all instances.
+    ///
+    /// @param pairs the `notify_*` meta-attributes
+    /// @param isPlanned whether any instance has this task in the transition. As in Pacemaker, stops are handled even if
+    ///     not
     void write(
             TaskName task,
             NotificationPhases phases,
@@ -70,6 +76,8 @@ final class InstanceNotificationPlanner {
         }
     }
 
+    /// Notifies an instance before a stop or demotion, and afterwards if it still runs then. An instance on a node that is
+    /// fenced gets no notification.
     private void aroundStopOrDemote(
             Primitive primitive,
             TaskName task,
@@ -90,6 +98,7 @@ final class InstanceNotificationPlanner {
         }
     }
 
+    /// Notifies an instance after a start or promotion, and before it if the instance already runs then.
     private void aroundStartOrPromote(
             Primitive primitive,
             TaskName task,
@@ -108,6 +117,8 @@ final class InstanceNotificationPlanner {
         notify(primitive, NotificationPhase.POST, task, node.get(), phases, pairs);
     }
 
+    /// Adds one notification between the phase's pseudo-action and its confirmation. It inherits the meta-attributes of
+    /// the former, and is required only if that is.
     private void notify(
             Primitive primitive,
             NotificationPhase phase,

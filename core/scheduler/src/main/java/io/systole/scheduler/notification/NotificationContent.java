@@ -32,6 +32,8 @@ final class NotificationContent {
         }
     }
 
+    /// The instances by their role (`active`, `inactive`, `promoted` …) and by the task planned for them (`start`, `stop`
+    /// …).
     private final Map<String, List<Entry>> lists = new LinkedHashMap<>();
     private final Situation situation;
     private final Assignment assignment;
@@ -77,6 +79,7 @@ final class NotificationContent {
             return;
         Node node = action.node().get();
         boolean isFenced = action.is(Task.STOP) && assignment.of(node).unclean();
+        // A stop on an unclean node can't run, but the fencing implies it.
         if (!action.isRunnable() && !isFenced) return;
         switch (action.task()) {
             case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE ->
@@ -89,6 +92,7 @@ final class NotificationContent {
         lists.computeIfAbsent(list, name -> new ArrayList<>()).add(entry);
     }
 
+    /// Whether the transition has this task for any instance.
     boolean isAbout(TaskName task) {
         return lists.containsKey(task.toString());
     }
@@ -97,11 +101,12 @@ final class NotificationContent {
     Map<String, String> pairs() {
         var pairs = new LinkedHashMap<String, String>();
         for (String name : List.of("stop", "start", "demote", "promote", "active"))
-            both(pairs, name, name);
-        both(pairs, "unpromoted", "unpromoted");
-        both(pairs, "slave", "unpromoted");
-        both(pairs, "promoted", "promoted");
-        both(pairs, "master", "promoted");
+            putResourcesAndNodes(pairs, name, name);
+        putResourcesAndNodes(pairs, "unpromoted", "unpromoted");
+        // "slave" and "master" are the former names of the roles.
+        putResourcesAndNodes(pairs, "slave", "unpromoted");
+        putResourcesAndNodes(pairs, "promoted", "promoted");
+        putResourcesAndNodes(pairs, "master", "promoted");
         pairs.put("notify_inactive_resource", resources("inactive"));
         pairs.put("notify_available_uname", names(assignment.allowedNodes(clone)));
         pairs.put("notify_all_uname", names(situation.inventory().nodes()));
@@ -111,7 +116,7 @@ final class NotificationContent {
         return pairs;
     }
 
-    private void both(Map<String, String> pairs, String name, String list) {
+    private void putResourcesAndNodes(Map<String, String> pairs, String name, String list) {
         pairs.put("notify_" + name + "_resource", resources(list));
         pairs.put(
                 "notify_" + name + "_uname",
@@ -119,11 +124,11 @@ final class NotificationContent {
                         .map(Entry::nodeName)
                         .collect(
                                 Collectors.collectingAndThen(
-                                        Collectors.toList(), NotificationContent::words)));
+                                        Collectors.toList(), NotificationContent::joined)));
     }
 
     private String resources(String list) {
-        return words(sorted(list).stream().map(entry -> entry.instance().id()).toList());
+        return joined(sorted(list).stream().map(entry -> entry.instance().id()).toList());
     }
 
     /// Returns a list sorted by instance name, then node id, with each instance once.
@@ -137,6 +142,7 @@ final class NotificationContent {
         return List.copyOf(seen.values());
     }
 
+    /// Returns all nodes, with each running guest node replaced by its host.
     private List<Node> hosts() {
         var hosts = new ArrayList<Node>();
         for (Node node : situation.inventory().nodes()) {
@@ -152,10 +158,11 @@ final class NotificationContent {
     }
 
     private static String names(List<Node> nodes) {
-        return words(nodes.stream().map(node -> node.name().value()).toList());
+        return joined(nodes.stream().map(node -> node.name().value()).toList());
     }
 
-    private static String words(List<String> words) {
+    /// Joins the words with spaces. An empty list is a single space, as in Pacemaker.
+    private static String joined(List<String> words) {
         String text =
                 words.stream().filter(word -> !word.isEmpty()).collect(Collectors.joining(" "));
         return text.isEmpty() ? " " : text;

@@ -8,7 +8,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The pseudo-actions that mark the [NotificationPhase]s around one operation of a clone, as far as the draft has them.
+/// The pseudo-actions (`points`) that mark the [NotificationPhase]s around one operation of a clone. A phase is missing if
+/// the draft has no action for it.
 record NotificationPhases(Map<NotificationPhase, Action> points) {
     NotificationPhases {
         points = new EnumMap<>(points);

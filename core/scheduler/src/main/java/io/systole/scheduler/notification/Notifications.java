@@ -18,6 +18,8 @@ import java.util.Map;
 
 /// Plans the notifications that clones with `notify=true` get before and after starts, stops, promotions and demotions.
 public final class Notifications {
+    /// The priority of steps that the controller begins even in an aborted transition. With it, instances are still
+    /// notified of an operation that has already happened.
     private static final int INFINITY = 1_000_000;
     private static final List<TaskName> TASKS = List.of(Task.START, Task.STOP);
     private static final List<TaskName> ROLE_TASKS =
@@ -28,13 +30,13 @@ public final class Notifications {
     /// Adds a pseudo-action for each [NotificationPhase] around each of these operations of the clone.
     public static void planMilestones(PlanDraft draft, Clone clone, List<TaskName> tasks) {
         if (!clone.options().notifies()) return;
-        for (TaskName task : tasks) around(draft, clone, task);
-        for (TaskName task : tasks) across(draft, clone, task);
+        for (TaskName task : tasks) addPhases(draft, clone, task);
+        for (TaskName task : tasks) orderAcrossTasks(draft, clone, task);
     }
 
     /// Orders the notifications of different operations: for example, those after the stop are confirmed before the start is
     /// announced.
-    private static void across(PlanDraft draft, Clone clone, TaskName task) {
+    private static void orderAcrossTasks(PlanDraft draft, Clone clone, TaskName task) {
         switch (task) {
             case Task.STOP -> relate(draft, clone, Task.STOP, Task.START);
             case Task.PROMOTE -> {
@@ -57,7 +59,9 @@ public final class Notifications {
             draft.relate(confirmed.get(), next.get(), OrderFlag.PLAIN);
     }
 
-    private static void around(PlanDraft draft, Clone clone, TaskName task) {
+    /// Adds the four pseudo-actions of one task. For a start the sequence is: pre, confirmed-pre, the clone's "start", the
+    /// clone's "running", post, confirmed-post.
+    private static void addPhases(PlanDraft draft, Clone clone, TaskName task) {
         Action begin = draft.newest(clone, task).orElseThrow();
         Action done = draft.newest(clone, task.completion()).orElseThrow();
         Action pre = milestone(draft, clone, NotificationPhase.PRE, task, begin);
@@ -81,18 +85,22 @@ public final class Notifications {
             Resource resource,
             NotificationPhase phase,
             TaskName task,
-            Action like) {
-        return milestone(draft, resource, phase, task, phase.operation(task), like);
+            Action announced) {
+        return milestone(draft, resource, phase, task, phase.operation(task), announced);
     }
 
+    /// Obtains the pseudo-action of a phase. It is required if the `announced` action is.
+    ///
+    /// @param task the task that the agents are told about
+    /// @param operation the task in the action's key: `task` itself, its completion, or the fencing that implies it
     private static Action milestone(
             PlanDraft draft,
             Resource resource,
             NotificationPhase phase,
             TaskName task,
             TaskName operation,
-            Action like) {
-        Necessity need = like.isRequired() ? Necessity.REQUIRED : Necessity.OPTIONAL;
+            Action announced) {
+        Necessity need = announced.isRequired() ? Necessity.REQUIRED : Necessity.OPTIONAL;
         Action action =
                 draft.milestone(resource, phase.keyFor(resource, operation), phase.task(), need);
         action.setMeta("notify_key_type", phase.word());

@@ -16,6 +16,9 @@ import io.systole.scheduler.plan.OrderFlag;
 
 /// Adds the implicit orders of a bundle: the IP address starts before the container, and the container before the resource
 /// inside, all between the bundle's milestones (pseudo-actions such as "start" and "running").
+///
+/// The orders and their flags are Pacemaker's. `GATE` blocks the later action if the earlier one can't run. The `SHOWS_`
+/// flags put a milestone into the graph when an action next to it is required. [OrderFlag] defines all flags.
 final class BundleOrders {
     private final LifecycleOrders lifecycle;
 
@@ -59,6 +62,7 @@ final class BundleOrders {
         replica.connection().ifPresent(lifecycle::of);
     }
 
+    /// Orders the milestones of `inner`, the clone of the resource inside the containers, between those of the bundle.
     private void ofInner(Bundle bundle, Clone inner) {
         lifecycle.order(bundle, START, inner, START, OrderFlag.SHOWS_FIRST);
         lifecycle.order(inner, RUNNING, bundle, RUNNING, OrderFlag.SHOWS_THEN);

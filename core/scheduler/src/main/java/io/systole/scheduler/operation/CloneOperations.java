@@ -19,7 +19,7 @@ final class CloneOperations {
         for (Resource instance : instances) OperationPlanner.plan(planning, instance);
         milestones(planning, clone, instances);
         Notifications.planMilestones(planning.draft(), clone, List.of(Task.START, Task.STOP));
-        if (clone.isPromotable()) roles(planning, clone, instances);
+        if (clone.isPromotable()) roleMilestones(planning, clone, instances);
     }
 
     /// Adds the milestones start, running, stop and stopped of a clone, or of a bundle, whose instances are its containers.
@@ -44,7 +44,9 @@ final class CloneOperations {
                 .setPriority(OperationPlanner.INFINITY);
     }
 
-    private static void roles(Planning planning, Clone clone, List<Resource> instances) {
+    /// Adds the milestones promote, promoted, demote and demoted. As in Pacemaker, the instances are planned a second time
+    /// here. That reuses their existing actions.
+    private static void roleMilestones(Planning planning, Clone clone, List<Resource> instances) {
         var planned = new PlannedTasks(planning.draft());
         for (Resource instance : instances) {
             OperationPlanner.plan(planning, instance);
@@ -85,6 +87,7 @@ final class CloneOperations {
                 for (Action action : draft.actionsOf(primitive)) {
                     if (action.isOptional()) continue;
                     if (action.is(Task.START)) starts |= action.isRunnable();
+                    // A pseudo stop counts, too: a fencing or a live migration implies it.
                     else if (action.is(Task.STOP))
                         stops |= action.isRunnable() || action.isPseudo();
                     else if (action.is(Task.PROMOTE)) promoting = true;

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds the implicit orders of a clone: its instances start, stop and change roles between the clone's milestones (pseudo-actions
 /// such as "start" and "running"). In an `ordered` clone they do so one after the other.
+///
+/// `PLAIN` only sets a sequence, and `GATE` also blocks the later action if the earlier one can't run. The `SHOWS_` flags
+/// put a milestone into the graph when an action of an instance is required. [OrderFlag] defines all flags.
 final class CloneOrders {
     private final LifecycleOrders lifecycle;
 
@@ -51,7 +54,7 @@ final class CloneOrders {
         }
         if (clone.isPromotable()) {
             restartOrders(clone);
-            roles(clone, instances);
+            roleOrders(clone, instances);
         }
     }
 
@@ -75,7 +78,9 @@ final class CloneOrders {
         lifecycle.order(collective, DEMOTE, collective, DEMOTED, OrderFlag.PLAIN);
     }
 
-    private void roles(Clone clone, List<Resource> instances) {
+    /// Orders promotions and demotions between their milestones. An `ordered` clone promotes in turn, and demotes in
+    /// reverse.
+    private void roleOrders(Clone clone, List<Resource> instances) {
         @Nullable Resource previous = null;
         for (Resource instance : instances) {
             lifecycle.order(instance, DEMOTE, instance, PROMOTE, OrderFlag.PLAIN);

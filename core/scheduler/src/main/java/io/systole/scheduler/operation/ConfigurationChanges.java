@@ -94,7 +94,8 @@ public final class ConfigurationChanges {
                     draft.obtain(resource, task, interval, Optional.of(node), Necessity.OPTIONAL)
                             .reschedule();
             case Difference.Cancel cancel -> cancel(cancel);
-            // The controller would time out on the deletion of the monitor's own entry.
+            // The controller must not wait for the result of this cancellation: it would time out
+            // while waiting for the monitor's history entry to be deleted.
             case Difference.FailedConfirmation(var cancel) ->
                     cancel(cancel).setMeta("op_no_wait", "true");
             case Difference.ClearFailures(var resource, var node, var _, var afterFencingOf) ->
@@ -117,6 +118,7 @@ public final class ConfigurationChanges {
                         .isPresent();
     }
 
+    /// Deletes the resource from the node's executor, between its stop and its start.
     private void cleanUp(Primitive resource, Node node) {
         var condition = assignment.of(node);
         if (situation.of(resource).failed() || !condition.online() || condition.unclean()) return;
@@ -131,7 +133,8 @@ public final class ConfigurationChanges {
                 OrderFlag.PLAIN);
     }
 
-    /// A stop or demotion makes a reload unnecessary, because the parameters are read anyway.
+    /// Plans a reload. It is dropped if the resource is stopped or demoted after all, because the agent then reads the new
+    /// parameters anyway.
     private void reload(Primitive resource, Node node) {
         if (!assignment.isManaged(resource) || situation.of(resource).failed()) return;
         draft.reload(resource);

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds the implicit orders of a group: members start one after the other and stop in reverse, between the group's milestones
 /// (pseudo-actions such as "start" and "running").
+///
+/// The orders and their flags are Pacemaker's. `GATE` blocks the later action if the earlier one can't run, and
+/// `PULLS_THEN` makes the later action required if the earlier one is. So a member that restarts takes all later members
+/// with it. The `SHOWS_` flags only put a milestone into the graph. [OrderFlag] defines all flags.
 final class GroupOrders {
     private final Situation situation;
     private final LifecycleOrders lifecycle;
@@ -36,17 +40,19 @@ final class GroupOrders {
         @Nullable Primitive lastActive = null;
         for (Primitive member : group.members()) {
             lifecycle.of(member);
-            if (promotable) roles(group, member, previous);
-            down(group, member, STOP, STOPPED, previous == null);
-            up(group, member);
+            if (promotable) orderRoleChanges(group, member, previous);
+            orderStopOrDemotion(group, member, STOP, STOPPED, previous == null);
+            orderStart(group, member);
             if (group.isOrdered() && previous != null)
-                chain(member, previous, lastActive, promotable);
+                orderAfterPrevious(member, previous, lastActive, promotable);
             if (situation.of(member).isActive()) lastActive = member;
             previous = member;
         }
     }
 
-    private void down(
+    /// Orders the member's `task` between the group's milestones. The first member of an ordered group goes down last, so
+    /// its action makes the group's `completion` required.
+    private void orderStopOrDemotion(
             Group group, Primitive member, TaskName task, TaskName completion, boolean isFirst) {
         boolean isLastToStop = group.isOrdered() && isFirst;
         if (isLastToStop) {
@@ -58,7 +64,9 @@ final class GroupOrders {
         }
     }
 
-    private void up(Group group, Primitive member) {
+    /// Orders the member's start between the group's milestones. The group counts as running only if every member can
+    /// start.
+    private void orderStart(Group group, Primitive member) {
         lifecycle.order(group, START, member, START, OrderFlag.SHOWS_FIRST);
         lifecycle.order(
                 member,
@@ -80,8 +88,8 @@ final class GroupOrders {
         }
     }
 
-    private void roles(Group group, Primitive member, @Nullable Primitive previous) {
-        down(group, member, DEMOTE, DEMOTED, previous == null);
+    private void orderRoleChanges(Group group, Primitive member, @Nullable Primitive previous) {
+        orderStopOrDemotion(group, member, DEMOTE, DEMOTED, previous == null);
         lifecycle.order(
                 member,
                 PROMOTE,
@@ -105,7 +113,9 @@ final class GroupOrders {
 
     /// Orders a member after the previous one. If the member runs although the previous one doesn't, the member stops before the
     /// previous one starts.
-    private void chain(
+    ///
+    /// @param lastActive the nearest earlier member that runs
+    private void orderAfterPrevious(
             Primitive member,
             Primitive previous,
             @Nullable Primitive lastActive,

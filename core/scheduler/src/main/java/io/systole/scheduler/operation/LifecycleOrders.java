@@ -37,6 +37,7 @@ import java.util.Optional;
 /// Adds the implicit orders that resources have without any constraint: a resource stops before it starts, a group starts
 /// member by member, and an instance starts between its clone's "start" and "running".
 public final class LifecycleOrders {
+    /// The flags of an order that applies only on the node whose capacity is concerned.
     private static final OrderFlags CAPACITY = OrderFlags.of(OrderFlag.SAME_NODE_OR_TARGET);
 
     private final PlanDraft draft;
@@ -77,11 +78,11 @@ public final class LifecycleOrders {
 
     /// Orders a group or clone to stop before it starts, unless its instances may start elsewhere before they stop.
     void stopsBeforeStarting(Collective collective) {
-        boolean frees =
+        boolean mayOverlap =
                 collective instanceof Clone clone
                         ? handover.needsNoSequence(clone)
                         : handover.startsBeforeStop(collective);
-        if (!frees) order(collective, STOPPED, collective, START, OrderFlag.PLAIN);
+        if (!mayOverlap) order(collective, STOPPED, collective, START, OrderFlag.PLAIN);
     }
 
     /// An instance starts on a node only after the instance that leaves this node has stopped.
@@ -107,8 +108,10 @@ public final class LifecycleOrders {
     }
 
     private void ofPrimitive(Primitive resource) {
-        // A resource that only the placement has made unmanaged still gets these orders.
+        // An unmanaged resource has no orders. The assignment is not asked here, because a resource
+        // that only the placement has made unmanaged still gets them.
         if (!situation.of(resource).managed() || constraints.isFrozen(resource)) return;
+        // These flags make a restart of the two actions: if either is required, so is the other.
         if (!handover.startsBeforeStop(resource))
             order(
                     resource,
@@ -125,6 +128,7 @@ public final class LifecycleOrders {
             order(resource, DEMOTE, resource, STOP, OrderFlag.PULLS_PROMOTED);
             order(resource, START, resource, PROMOTE, OrderFlag.GATE);
         }
+        // A history is not deleted on a node where the resource has to be probed.
         order(
                 resource,
                 FORGET_HISTORY,
@@ -140,13 +144,13 @@ public final class LifecycleOrders {
     /// Resources that leave a node free its capacity before others start there.
     private void capacityOrders(Primitive resource) {
         for (Node node : situation.of(resource).active()) {
-            draft.order(end(resource, STOP), ActionOrder.side(freed(node)), CAPACITY);
+            draft.order(end(resource, STOP), ActionOrder.side(capacityFreed(node)), CAPACITY);
         }
         Node target = assignment.node(resource).orElse(null);
         for (Node node : assignment.initialNodes(resource)) {
             // Create the pseudo-action even where nothing arrives: Pacemaker numbers one for each
             // node.
-            Action freed = freed(node);
+            Action freed = capacityFreed(node);
             if (node != target) continue;
             draft.order(ActionOrder.side(freed), end(resource, START), CAPACITY);
             draft.order(ActionOrder.side(freed), end(resource, MIGRATE_TO), CAPACITY);
@@ -154,7 +158,7 @@ public final class LifecycleOrders {
     }
 
     /// Returns the pseudo-action that marks when all resources that leave the node have left it.
-    private Action freed(Node node) {
+    private Action capacityFreed(Node node) {
         return freedByNode.computeIfAbsent(node, this::makeFreed);
     }
 
@@ -166,7 +170,8 @@ public final class LifecycleOrders {
         return freed;
     }
 
-    /// Orders a resource relative to its launcher, the VM or container that contains it.
+    /// Orders a resource relative to its launcher, the VM or container that contains it. A resource that runs on the
+    /// launcher's remote or guest node is left to `RemoteNodeOrders`.
     private void launchedOrders(Primitive resource, Primitive launcher) {
         if (resource.isConnection()) order(launcher, MONITOR, resource, STOP, OrderFlag.PLAIN);
         boolean runsOnTheGuest =

@@ -14,11 +14,13 @@ import io.systole.scheduler.planning.Planning;
 /// Plans the starts, stops and role changes of all resources, and the milestones (pseudo-actions such as "running") of groups,
 /// clones and bundles.
 public final class OperationPlanner {
+    /// The priority of steps that the controller begins even in an aborted transition.
     static final int INFINITY = 1_000_000;
 
     private OperationPlanner() {}
 
-    /// Monitors are planned with each primitive, and notifications with each pair of a clone's milestones, as in Pacemaker.
+    /// Plans all resources in the order of their placement. Monitors are planned with each primitive, and notifications
+    /// with a clone's milestones, so that the actions are numbered as in Pacemaker.
     public static void plan(Planning planning) {
         for (Resource resource : planning.assignment().topLevel()) plan(planning, resource);
     }

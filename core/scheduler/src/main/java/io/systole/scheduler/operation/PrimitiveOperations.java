@@ -39,7 +39,9 @@ final class PrimitiveOperations {
     private final Optional<Node> current;
     private final Optional<Node> assigned;
     private final MoveKind move;
-    private final boolean onlyUnexpected;
+    /// Whether the resource is active on several nodes and has `multiple-active=stop_unexpected`. It then keeps running on
+    /// its assigned node, the *expected* one, and is stopped on all others.
+    private final boolean stopsOnlyUnexpected;
 
     private PrimitiveOperations(Planning planning, Primitive resource) {
         this.planning = planning;
@@ -53,7 +55,7 @@ final class PrimitiveOperations {
         this.move =
                 new MigrationDecision(planning.situation(), planning.assignment())
                         .of(resource, planning.drift());
-        this.onlyUnexpected =
+        this.stopsOnlyUnexpected =
                 isMultiplyActive()
                         && resource.options().multipleActive() == MultipleActive.STOP_UNEXPECTED;
     }
@@ -64,6 +66,8 @@ final class PrimitiveOperations {
 
     private void plan() {
         draft.moves(resource, move);
+        // A leftover of a migration needs a stop. If that stop is marked as a clean-up, it doesn't
+        // wait for the resource's dependants.
         for (Node source : activity.migrations().leftovers()) {
             Action cleanUp = draft.obtain(resource, Task.STOP, source, Necessity.REQUIRED);
             fenceIfUnreachable(cleanUp);
@@ -71,6 +75,8 @@ final class PrimitiveOperations {
             if (activity.requiredNode().isPresent() || isLostWithItsHost()) cleanUp.markAsCleanUp();
         }
         boolean stopNeeded = needsStop();
+        // A start that is still running, or that a new agent needs, is in the graph even if
+        // optional.
         if (activity.startPending() || planning.drift().agentChanged(resource)) {
             draft.obtain(resource, Task.START, assigned, Necessity.OPTIONAL).show();
         }
@@ -119,6 +125,8 @@ final class PrimitiveOperations {
         return !(move instanceof MoveKind.None);
     }
 
+    /// Whether the resource must be stopped where it is active. A blocked resource gets a stop, too, as in Pacemaker. That
+    /// stop can't run, and so blocks the actions that need it.
     private boolean needsStop() {
         if (isMoving()) return true;
         if (activity.halfDone().isPresent()) return true;
@@ -162,6 +170,7 @@ final class PrimitiveOperations {
                 && draft.obtain(resource, Task.START, assigned, Necessity.OPTIONAL).isRequired();
     }
 
+    /// Whether a failure is recovered without a stop, so that the resource only has to be promoted again.
     private boolean promoteNeeded() {
         return !isMoving()
                 && activity.failed()
@@ -181,6 +190,7 @@ final class PrimitiveOperations {
         }
     }
 
+    /// @param restarting whether the step belongs to [#planRestart], and not to the change to the next role
     private void step(RoleStep step, Optional<Node> node, Necessity need, boolean restarting) {
         switch (step) {
             case STOP -> stop(need, restarting);
@@ -192,12 +202,13 @@ final class PrimitiveOperations {
 
     /// Whether a multiply active resource may stay on this node while it is stopped on others.
     private boolean isExpected(Node node, boolean restarting) {
-        return onlyUnexpected
+        return stopsOnlyUnexpected
                 && restarting
                 && nextRole.above(Role.STOPPED)
                 && assigned.filter(node::equals).isPresent();
     }
 
+    /// Plans a stop on each node where the resource is active. If a half-done migration is resumed, its target is spared.
     private void stop(Necessity need, boolean restarting) {
         Optional<Node> target =
                 move instanceof MoveKind.Live(var _, var to, var resumed) && resumed
@@ -214,12 +225,14 @@ final class PrimitiveOperations {
                             target.isPresent() ? Necessity.REQUIRED : need);
             fenceIfUnreachable(stop);
             if (assigned.isEmpty()) stop.setReason(ActionReason.Own.NO_NODE);
-            else if (restarting && onlyUnexpected) stop.setReason(ActionReason.Own.ACTIVE_TWICE);
+            else if (restarting && stopsOnlyUnexpected) stop.setReason(ActionReason.Own.ACTIVE_TWICE);
             if (!planning.assignment().isManaged(resource)) stop.setRunnable(false);
             planning.fencingRequests().unfenceAfter(stop);
         }
     }
 
+    /// Plans a start. It becomes required only if it can run. On the expected node it is a pseudo-action, because the
+    /// resource has not been stopped there.
     private void start(Optional<Node> node, Necessity need, boolean restarting) {
         Action start = draft.obtain(resource, Task.START, node, Necessity.OPTIONAL);
         planning.fencingRequests().unfenceBefore(start, need);

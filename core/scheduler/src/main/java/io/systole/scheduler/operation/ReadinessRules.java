@@ -16,6 +16,7 @@ import java.util.Optional;
 public final class ReadinessRules implements Readiness {
     private static final Verdict IMPOSSIBLE = new Verdict.Blocked(Optional.empty());
     private static final Verdict READY = new Verdict.Ready(false);
+    /// Also erases the action's reason, as Pacemaker does for actions that need no quorum.
     private static final Verdict READY_WITHOUT_REASON = new Verdict.Ready(true);
 
     private final Situation situation;
@@ -31,10 +32,12 @@ public final class ReadinessRules implements Readiness {
         if (action.node().isEmpty()) return IMPOSSIBLE;
         Node node = action.node().get();
         NodeCondition condition = assignment.of(node);
+        // An offline guest node counts as reachable, unless it is to be reset.
         boolean reachable =
                 condition.online() || (node.isGuest() && !condition.contact().needsReset());
         if (!action.mayRunOnDc() && (!reachable || condition.pending())) return IMPOSSIBLE;
         if (action.prerequisite() == Action.Prerequisite.NOTHING) {
+            // A guest node can't be fenced if its host is down and can't be fenced either.
             boolean lostGuest = node.isGuest() && !situation.canFence(node);
             return lostGuest ? IMPOSSIBLE : READY_WITHOUT_REASON;
         }
@@ -49,6 +52,8 @@ public final class ReadinessRules implements Readiness {
         };
     }
 
+    /// Returns the `no-quorum-policy` that applies to the resource. `demote` lets promotable instances run, and stops all
+    /// others.
     private NoQuorum effectivePolicy(Resource resource) {
         if (situation.quorate()) return NoQuorum.IGNORE;
         NoQuorum policy = situation.inventory().options().noQuorum();

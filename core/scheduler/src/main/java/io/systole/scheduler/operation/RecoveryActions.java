@@ -33,6 +33,8 @@ public final class RecoveryActions {
             case RecoveryNeed.StopsNotNeeded(var resource, var node) -> {
                 for (Action stop : draft.actionsOn(resource, Task.STOP, node)) stop.makeOptional();
             }
+            // The optional action stands for the running operation, so that it is not started
+            // again.
             case RecoveryNeed.RecurringActive(var resource, var node, var task, var interval) ->
                     draft.obtain(resource, task, interval, Optional.of(node), Necessity.OPTIONAL);
             case RecoveryNeed.FailuresExpired(var resource, var node, var _, var afterFencingOf) ->
@@ -47,6 +49,7 @@ public final class RecoveryActions {
             Planning planning, Primitive resource, Node node, Optional<Node> afterFencingOf) {
         var draft = planning.draft();
         Action clear = draft.obtain(resource, Task.CLEAR_FAILCOUNT, node, Necessity.REQUIRED);
+        // The controller does not wait for a result of this action.
         clear.setMeta("op_no_wait", "true");
         afterFencingOf.ifPresent(remote ->
                 draft.order(

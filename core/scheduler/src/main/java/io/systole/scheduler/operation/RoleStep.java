@@ -33,6 +33,8 @@ enum RoleStep {
         return changes;
     }
 
+    /// Returns the next role on the way to `target`. `PROMOTED` is left only through `UNPROMOTED`, and a stopped resource
+    /// is started unpromoted first.
     private static Role next(Role from, Role target) {
         return switch (from) {
             case UNKNOWN -> STOPPED;
@@ -44,6 +46,7 @@ enum RoleStep {
         };
     }
 
+    /// Returns the operation that leads directly from one role to the other; null if there is none.
     private static @org.jspecify.annotations.Nullable RoleStep between(Role from, Role to) {
         return switch (from) {
             case UNKNOWN -> to == STOPPED ? STOP : null;

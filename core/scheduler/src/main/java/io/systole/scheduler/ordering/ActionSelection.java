@@ -60,16 +60,16 @@ public final class ActionSelection {
         selection.showMaintenance();
         selection.considerAll(planning.draft().actions());
         if (planning.situation().inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS))
-            selection.waiveUnreachable();
+            selection.ignoreStopsOnUnreachableNodes();
         return selection.chosen;
     }
 
     /// Lets actions go ahead without a stop that will not happen, because its node is unreachable and isn't fenced either. This
     /// applies only to other stops, and to `migrate_from` on a node that is evacuated before its fencing. Starts keep waiting,
     /// because the resource to be started may still run on the unreachable node.
-    private void waiveUnreachable() {
-        var reachable = new BitSet();
-        for (Action action : chosen) reachable.set(action.id());
+    private void ignoreStopsOnUnreachableNodes() {
+        var chosenIds = new BitSet();
+        for (Action action : chosen) chosenIds.set(action.id());
         for (Action action : chosen) {
             boolean stops = action.is(Task.STOP) && !action.isPseudo();
             if (!stops && !arrivesBeforeFencing(action)) continue;
@@ -77,7 +77,7 @@ public final class ActionSelection {
                 Action first = relation.other();
                 if (relation.isTaken()
                         && first.is(Task.STOP)
-                        && !reachable.get(first.id())
+                        && !chosenIds.get(first.id())
                         && !waitsForBlockedStop(first, action)) relation.waive();
             }
         }
@@ -105,6 +105,8 @@ public final class ActionSelection {
                 for (Resource member : group.children()) consider(member);
             }
             case Clone clone -> {
+                // Called for its side effect: it updates the clone's pseudo-actions from its
+                // instances.
                 for (Action milestone : draft.actionsOf(clone)) calculator.of(milestone);
                 Notifications.planForInstances(planning, clone);
                 for (Resource instance : assignment.instances(clone)) consider(instance);
@@ -140,6 +142,7 @@ public final class ActionSelection {
         for (Action action : actions.reversed()) consider(action);
     }
 
+    /// Chooses the action if it is eligible, and marks the relations to the actions that it must wait for as taken.
     private void consider(Action action) {
         if (seen.get(action.id())) return;
         seen.set(action.id());
@@ -150,6 +153,8 @@ public final class ActionSelection {
             if (inputs.accepts(relation, action)) relation.take();
     }
 
+    /// Whether the action goes into the transition. It must be runnable, and either required or to be shown. An operation
+    /// also needs a node that can execute it.
     private boolean isEligible(Action action) {
         if (!action.isRunnable() || (action.isOptional() && !action.isShown())) return false;
         if (isUnmanaged(action)) return false;

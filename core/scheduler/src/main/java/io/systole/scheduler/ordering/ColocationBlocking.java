@@ -47,6 +47,8 @@ final class ColocationBlocking {
         }
     }
 
+    /// Whether a member or instance of the primary can do the task, or has no such action. The primary then blocks
+    /// nothing.
     private boolean someChildCan(Resource primary, TaskName task) {
         for (Resource child : primary.children()) {
             var own = draft.newest(child, task);
@@ -72,8 +74,8 @@ final class ColocationBlocking {
                         .isPresent();
     }
 
-    /// Makes the dependent's actions unrunnable. A group or clone is blocked before its children. The last child to be blocked
-    /// then passes the block on, and is named as the reason.
+    /// Makes the dependent's actions unrunnable, and then those of its children. A group or clone blocks its own
+    /// dependents only when all its children are blocked, so the last child is named as their reason.
     ///
     /// Until [RequirementPropagation] has begun, the change is not passed along the orders. So the reported reason is the
     /// colocation, not an order.

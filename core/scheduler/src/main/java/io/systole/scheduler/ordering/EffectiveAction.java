@@ -75,6 +75,9 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
                     action.isRequired(), action.isRunnable(), action.isMigratable());
         }
 
+        /// A group's action is required if that of any member is. A completion such as "running" is runnable only if the
+        /// actions of all members are. A member may lack a stop or demotion, because it may be down already, but no other
+        /// action.
         private EffectiveAction ofGroup(Action action, Group group, Optional<Node> node) {
             TaskName task = action.task().atomic();
             boolean isCompletion = !task.equals(action.task());
@@ -99,10 +102,13 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
             return new EffectiveAction(required, runnable, false);
         }
 
+        /// The action of a clone or bundle is required if that of any instance is, and runnable if that of any instance
+        /// is.
         private EffectiveAction ofInstances(
                 Action action, List<Resource> instances, Optional<Node> node) {
             boolean ofPrimitives =
                     !instances.isEmpty() && instances.getFirst() instanceof Primitive;
+            // A primitive has no completion such as "running", so its "start" is looked up instead.
             TaskName task = ofPrimitives ? taskOf(action).atomic() : taskOf(action);
             boolean required = false;
             boolean runnable = false;

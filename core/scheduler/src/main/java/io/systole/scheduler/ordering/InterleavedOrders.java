@@ -29,16 +29,18 @@ final class InterleavedOrders {
         this.assignment = assignment;
     }
 
+    /// Whether the order between these actions is interleaved. The dependant's `interleave` decides. The dependant owns
+    /// `then` when resources come up, but `first` when they go down.
     static boolean applies(Action first, Action then) {
-        Resource of = first.resource().orElse(null);
-        Resource other = then.resource().orElse(null);
-        if (of == null
-                || other == null
-                || of == other
-                || !isCloneOrBundle(of)
-                || !isCloneOrBundle(other)) return false;
+        Resource firstResource = first.resource().orElse(null);
+        Resource thenResource = then.resource().orElse(null);
+        if (firstResource == null
+                || thenResource == null
+                || firstResource == thenResource
+                || !isCloneOrBundle(firstResource)
+                || !isCloneOrBundle(thenResource)) return false;
         boolean goesDown = then.key().endsWith("_stop_0") || then.key().endsWith("_demote_0");
-        return (goesDown ? of : other).metaIsTrue("interleave");
+        return (goesDown ? firstResource : thenResource).metaIsTrue("interleave");
     }
 
     private static boolean isCloneOrBundle(Resource resource) {
@@ -49,17 +51,19 @@ final class InterleavedOrders {
     ///
     /// @return whether a relation was added, or an instance was kept from running because its partner is missing
     boolean relate(Action first, Action then, OrderFlag flag, BiConsumer<Action, Action> rule) {
+        // After a stop or demotion, partners are matched by the nodes on which they run now.
+        // Otherwise they are matched by their assigned nodes.
         boolean current = first.key().endsWith("_stopped_0") || first.key().endsWith("_demoted_0");
         boolean changed = false;
         for (Resource instance : instances(then.resource().orElseThrow())) {
-            var neighbour = neighbour(first.resource().orElseThrow(), instance, current);
-            if (neighbour.isEmpty()) {
+            var partner = findPartner(first.resource().orElseThrow(), instance, current);
+            if (partner.isEmpty()) {
                 boolean needed = flag == OrderFlag.GATE || flag == OrderFlag.PULLS_THEN;
                 if (!current && needed) changed |= withhold(instance);
                 continue;
             }
-            var one = comesFirst(neighbour.get(), EffectiveAction.taskOf(first));
-            var other = comesThen(instance, then.task());
+            var one = earlierAction(partner.get(), EffectiveAction.taskOf(first));
+            var other = laterAction(instance, then.task());
             if (one.isEmpty() || other.isEmpty()) continue;
             changed |= draft.relate(one.get(), other.get(), flag);
             rule.accept(one.get(), other.get());
@@ -69,15 +73,15 @@ final class InterleavedOrders {
 
     /// Returns the partner's action that is waited for. In a bundle that is the stop of the container, but any other task of the
     /// resource inside.
-    private Optional<Action> comesFirst(Resource neighbour, TaskName task) {
+    private Optional<Action> earlierAction(Resource partner, TaskName task) {
         TaskName atomic = task.atomic();
-        Resource actor = atomic.equals(Task.STOP) ? neighbour : inside(neighbour);
+        Resource actor = atomic.equals(Task.STOP) ? partner : inside(partner);
         return draft.newest(actor, actor instanceof Primitive ? atomic : task);
     }
 
     /// Returns the instance's action that waits. In a bundle that is a promotion or demotion of the resource inside, but any
     /// other task of the container.
-    private Optional<Action> comesThen(Resource instance, TaskName task) {
+    private Optional<Action> laterAction(Resource instance, TaskName task) {
         TaskName atomic = task.atomic();
         boolean concernsRole = atomic.equals(Task.PROMOTE) || atomic.equals(Task.DEMOTE);
         return draft.newest(concernsRole ? inside(instance) : instance, task);
@@ -110,18 +114,20 @@ final class InterleavedOrders {
         };
     }
 
-    private Optional<Resource> neighbour(Resource collective, Resource instance, boolean current) {
+    /// Returns the instance of `collective` on the node of `instance`. If `instance` has no single node, its allowed nodes
+    /// are tried, the best first.
+    private Optional<Resource> findPartner(Resource collective, Resource instance, boolean current) {
         var candidates = instances(collective);
         var node = nodeOf(instance, current);
-        if (node.isPresent()) return on(node.get(), candidates, current);
+        if (node.isPresent()) return instanceOn(node.get(), candidates, current);
         for (Node allowed : assignment.preferredNodes(instance)) {
-            var found = on(allowed, candidates, current);
+            var found = instanceOn(allowed, candidates, current);
             if (found.isPresent()) return found;
         }
         return Optional.empty();
     }
 
-    private Optional<Resource> on(Node node, List<Resource> candidates, boolean current) {
+    private Optional<Resource> instanceOn(Node node, List<Resource> candidates, boolean current) {
         for (Resource candidate : candidates) {
             if (!isBlocked(candidate)
                     && nodeOf(candidate, current).filter(node::equals).isPresent()) {

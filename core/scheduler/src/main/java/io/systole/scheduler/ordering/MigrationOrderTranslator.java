@@ -47,11 +47,14 @@ final class MigrationOrderTranslator {
         if (first.isEmpty() || then.isEmpty()) return;
         int earlier = expanded.size();
         addEquivalents(order, first.get(), then.get(), expanded);
+        // If the order may be dropped to break a cycle, so may the orders derived from it.
         if (order.flags().has(OrderFlag.YIELDS))
             expanded.subList(earlier, expanded.size())
                     .replaceAll(equivalent -> equivalent.with(OrderFlag.YIELDS));
     }
 
+    /// Adds the orders that `order` implies if `then` migrates. `migrate_to` takes the place of both its start and its
+    /// stop. If the migration is half done, only `migrate_from` is left, so that waits for a stop or demotion, too.
     private void addEquivalents(
             ActionOrder order, Resource first, Resource then, List<ActionOrder> expanded) {
         if (!canMigrate(then)

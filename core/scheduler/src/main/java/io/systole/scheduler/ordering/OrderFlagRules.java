@@ -21,6 +21,9 @@ import java.util.function.Consumer;
 
 /// Applies the [OrderFlag]s of one relation to its two actions, in a fixed sequence, and passes their effects down to group
 /// members and clone instances. [RequirementPropagation] calls it for each relation.
+///
+/// `first` is the relation's earlier action, and `then` the later one. This class selects the pairs of actions that a flag
+/// concerns, and [PairRules] has its effect on one pair. The rules and their sequence are Pacemaker's.
 final class OrderFlagRules {
     /// Which of the two actions has changed.
     record Change(boolean first, boolean then) {
@@ -61,6 +64,7 @@ final class OrderFlagRules {
     private final Situation situation;
     private final Assignment assignment;
     private final EffectiveAction.Calculator calculator;
+    /// Applies all relations of an action again, after something has changed.
     private final Consumer<Action> update;
     private final InterleavedOrders interleaving;
     private final PairRules rules;
@@ -94,8 +98,10 @@ final class OrderFlagRules {
         private final Relation relation;
         private final Action first;
         private final Action then;
+        /// The properties that `first` counts as having. For a group, clone or bundle they are derived from its children.
         private final EffectiveAction seenFirst;
         private final EffectiveAction seenThen;
+        /// If present, only the members and instances of `then` on this node are affected.
         private Optional<Node> node;
         private boolean firstChanged;
         private boolean thenChanged;
@@ -131,11 +137,12 @@ final class OrderFlagRules {
 
         private void applyFlag(OrderFlag flag) {
             switch (flag) {
+                // These flags change no action, but interleaved instances need their own relations.
                 case PLAIN, SERIAL -> {
                     if (InterleavedOrders.applies(first, then)) dispatch(flag);
                 }
-                case GATE_COUNT -> count();
-                case REMOTE_PROBE_GATE -> probeGate();
+                case GATE_COUNT -> countRunnableFirst();
+                case REMOTE_PROBE_GATE -> applyRemoteProbeGate();
                 case SHOWS_THEN -> {
                     if (first.isRunnable() && seenFirst.required()) then.show();
                 }
@@ -144,25 +151,28 @@ final class OrderFlagRules {
                 }
                 default -> {
                     if (then.resource().isPresent()) dispatch(flag);
-                    else note(trackChanges(first, then, () -> onClusterAction(flag)));
+                    else recordChange(trackChanges(first, then, () -> onClusterAction(flag)));
                 }
             }
         }
 
+        /// Applies a flag to `then` and to its children. `PULLS_FIRST` reaches the children only if `first` belongs to a
+        /// clone or bundle.
         private void dispatch(OrderFlag flag) {
-            boolean onlyItself = flag == OrderFlag.PULLS_FIRST && !isOfInstances(first);
-            note(
+            boolean onlyItself = flag == OrderFlag.PULLS_FIRST && !isOfCloneOrBundle(first);
+            recordChange(
                     onlyItself
-                            ? act(flag, first, then, seenFirst)
+                            ? applyToPair(flag, first, then, seenFirst)
                             : onResource(flag, first, then, node, seenFirst));
         }
 
-        private void note(Change change) {
+        private void recordChange(Change change) {
             firstChanged |= change.first();
             thenChanged |= change.then();
         }
 
-        private void count() {
+        /// Applies [OrderFlag#GATE_COUNT]: `then` becomes runnable as soon as enough of its earlier actions are.
+        private void countRunnableFirst() {
             if (then.resource().isPresent() || !seenFirst.runnable()) return;
             then.setRunnableFirsts(then.runnableFirsts() + 1);
             if (then.runnableFirsts() >= then.minimumRunnable() && !then.isRunnable()) {
@@ -171,13 +181,16 @@ final class OrderFlagRules {
             }
         }
 
-        private void probeGate() {
+        /// Applies [OrderFlag#REMOTE_PROBE_GATE]. The probe of a bundle's connection needs a running container, but no
+        /// start if the container runs already.
+        private void applyRemoteProbeGate() {
             boolean active =
                     first.resource().map(situation::of).map(a -> a.isActive()).orElse(false);
             if (!seenFirst.runnable() && active) relation.disable();
             else if (then.resource().isPresent()) dispatch(OrderFlag.GATE);
         }
 
+        /// Applies a flag if `then` has no resource, such as a fencing. Most flags have no effect then.
         private void onClusterAction(OrderFlag flag) {
             switch (flag) {
                 case PULLS_THEN -> {
@@ -193,21 +206,26 @@ final class OrderFlagRules {
 
         /// A blocked resource can't be stopped, so actions that need its stop can't happen.
         private void checkBlockedStop() {
-            boolean holds =
+            boolean needsStop =
                     relation.has(OrderFlag.PULLS_THEN)
                             || relation.has(OrderFlag.PULLS_FIRST)
                             || relation.has(OrderFlag.LEAVES_FIRST)
                             || relation.has(OrderFlag.RESTART_PAIR);
             if (relation.has(OrderFlag.LEAVES_FIRST) && then.isMigratable()) return;
-            if (!holds || !first.is(Task.STOP) || first.isRunnable() || first.resource().isEmpty())
+            if (!needsStop || !first.is(Task.STOP) || first.isRunnable() || first.resource().isEmpty())
                 return;
             Resource resource = first.resource().get();
             if (assignment.isManaged(resource) || !assignment.isBlocked(resource)) return;
+            // A resource in doubt is blocked only until it is found, so its own actions stay
+            // runnable.
             boolean onlyWaits = situation.of(resource).isLocationUncertain();
             if (onlyWaits && then.isOfSameResourceAs(first)) return;
-            note(trackChanges(first, then, () -> then.setRunnable(false)));
+            recordChange(trackChanges(first, then, () -> then.setRunnable(false)));
         }
 
+        /// Applies a flag to `to`, and to the actions of the same task of its members or instances.
+        ///
+        /// @param seen the properties that `from` counts as having
         private Change onResource(
                 OrderFlag flag,
                 Action from,
@@ -215,9 +233,9 @@ final class OrderFlagRules {
                 Optional<Node> where,
                 EffectiveAction seen) {
             return switch (to.resource().orElseThrow()) {
-                case Primitive _ -> act(flag, from, to, seen);
+                case Primitive _ -> applyToPair(flag, from, to, seen);
                 case Group group -> {
-                    var change = act(flag, from, to, seen);
+                    var change = applyToPair(flag, from, to, seen);
                     for (Resource member : group.children()) {
                         var own = find(member, to.task(), where);
                         if (own.isPresent())
@@ -240,7 +258,7 @@ final class OrderFlagRules {
 
         /// Applies a flag to one pair. A member of a collective is updated at once, because the collective's state is derived
         /// from its members.
-        private Change act(OrderFlag flag, Action from, Action to, EffectiveAction seen) {
+        private Change applyToPair(OrderFlag flag, Action from, Action to, EffectiveAction seen) {
             return trackChanges(from, to, () -> rules.apply(flag, from, to, seen));
         }
 
@@ -255,7 +273,7 @@ final class OrderFlagRules {
         }
 
         /// Applies a flag to the action of an instance, and immediately updates the actions that follow.
-        private Change actOnInstance(
+        private Change applyToInstance(
                 OrderFlag flag,
                 Action from,
                 Action own,
@@ -279,11 +297,11 @@ final class OrderFlagRules {
                 Optional<Node> where,
                 EffectiveAction seen) {
             if (InterleavedOrders.applies(from, to)) return onInterleaved(flag, from, to);
-            var change = act(flag, from, to, seen);
+            var change = applyToPair(flag, from, to, seen);
             for (Resource instance : instances) {
                 var own = find(instance, to.task(), where);
                 if (own.isPresent() && calculator.of(own.get()).runnable()) {
-                    change = change.or(actOnInstance(flag, from, own.get(), where, seen));
+                    change = change.or(applyToInstance(flag, from, own.get(), where, seen));
                 }
             }
             return change;
@@ -297,7 +315,7 @@ final class OrderFlagRules {
                             flag,
                             (one, other) -> {
                                 var change =
-                                        actOnInstance(
+                                        applyToInstance(
                                                 flag,
                                                 one,
                                                 other,
@@ -318,7 +336,7 @@ final class OrderFlagRules {
         }
     }
 
-    private static boolean isOfInstances(Action action) {
+    private static boolean isOfCloneOrBundle(Action action) {
         var resource = action.resource().orElse(null);
         return resource instanceof Clone || resource instanceof Bundle;
     }

@@ -33,6 +33,7 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
     private List<Action> firsts(ActionOrder order, Resource resource) {
         var found = matching(order.first());
         if (!found.isEmpty()) return found;
+        // No placeholder is made within one resource, or if the task has nothing left to do.
         if (order.then().resource().filter(resource::equals).isPresent()) return List.of();
         TaskName task = order.first().task();
         Role role = assignment.currentRole(resource);
@@ -49,6 +50,7 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
 
     private void relateThens(Action first, ActionOrder order) {
         OrderFlags flags = order.flags();
+        // The stop of a migration's leftover must not restart the resource, which runs elsewhere.
         boolean cleanUp =
                 first.abortsMigration()
                         && order.then().resource().filter(first::belongsTo).isPresent();

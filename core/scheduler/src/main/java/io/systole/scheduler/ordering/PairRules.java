@@ -11,6 +11,9 @@ import io.systole.scheduler.situation.Situation;
 
 /// Applies one [OrderFlag] to one pair of actions, which may make either of them required, unrunnable or not migratable.
 /// [OrderFlagRules] decides which pairs it is applied to.
+///
+/// `first` is the earlier action, and `then` the later one. Each rule is described at its flag. The flags without a rule
+/// here only decide whether an action waits for another one, or are applied by the callers.
 final class PairRules {
     private final Situation situation;
     private final Assignment assignment;
@@ -66,18 +69,20 @@ final class PairRules {
         }
     }
 
-    /// Applies [OrderFlag#RESTART_PAIR] to a stop and the action that must follow it.
+    /// Applies [OrderFlag#RESTART_PAIR] to a stop and the action that must follow it. A managed resource whose start can't
+    /// run is stopped, too. That is how a resource goes down when its dependency can't start.
     private void restartPair(Action stop, Action then) {
-        boolean ownStart =
+        boolean isOwnImpossibleStart =
                 !then.isRunnable()
                         && stop.isOfSameResourceAs(then)
                         && then.resource().map(assignment::isManaged).orElse(false);
-        if (then.isOptional() && !ownStart) return;
+        if (then.isOptional() && !isOwnImpossibleStart) return;
         if (stop.isOptional() && (stop.isRunnable() || then.isRequired())) require(stop, then);
         if (!then.isMigratable() && stop.isMigratable()) forbidLiveMove(stop, then);
         if (stop.isRequired() && !stop.isRunnable() && then.isRunnable()) block(then, stop);
     }
 
+    /// Applies [OrderFlag#PULLS_PROMOTED]: a promoted resource that must stop is demoted first.
     private void pullsPromoted(Action first, Action then) {
         boolean promoted =
                 then.resource().map(assignment::currentRole).orElse(Role.UNKNOWN) == Role.PROMOTED;
@@ -86,6 +91,8 @@ final class PairRules {
         if (first.isMigratable() && !then.isMigratable()) forbidLiveMove(first, then);
     }
 
+    /// Applies [OrderFlag#MIGRATION_CHAIN]: a step of a live migration runs only if the next step can, and is required if
+    /// the next step is.
     private void migrationChain(Action first, Action then) {
         boolean possible = then.isMigratable() && then.isRunnable();
         if (!possible && first.isRunnable()) block(first, then);
@@ -100,6 +107,7 @@ final class PairRules {
         if (then.isRunnable()) block(then, first);
     }
 
+    /// Whether the resource is already in the state to which this stop or start would lead.
     private boolean isDone(Action then, Resource resource) {
         Role role = assignment.currentRole(resource);
         if (then.is(Task.STOP)) return role == Role.STOPPED;
@@ -113,8 +121,8 @@ final class PairRules {
     /// Makes the action required. A resource whose hold keeps it running is neither stopped nor started because of other
     /// resources, but its unfinished migration is completed.
     private void require(Action action, Action because) {
-        boolean touches = action.is(Task.STOP) || action.is(Task.START);
-        if (touches && isProtectedByHold(action, because)) return;
+        boolean isStopOrStart = action.is(Task.STOP) || action.is(Task.START);
+        if (isStopOrStart && isProtectedByHold(action, because)) return;
         action.require();
         suggestReason(action, ActionReason.Effect.REQUIRED, because);
     }

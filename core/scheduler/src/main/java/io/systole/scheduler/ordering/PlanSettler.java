@@ -39,6 +39,7 @@ public final class PlanSettler {
             ProbesBeforeStops.add(draft, planning.situation(), needs);
         }
 
+        // All relations of the orders exist now. Derive which actions are required and runnable.
         var blocking = new ColocationBlocking(planning);
         var propagation = new RequirementPropagation(draft, situation, assignment, blocking);
         for (Action action : List.copyOf(draft.actions()).reversed())
@@ -49,6 +50,7 @@ public final class PlanSettler {
         else propagation.run();
         if (policy.has(Behavior.RESTART_AFTER_BOOT) && new RestartsAfterBoot(planning, needs).add())
             propagation.runUntilSettled();
+        // At last, break the cycles in which actions would wait for each other.
         var inputs = ActionSelection.inputs(situation, assignment);
         new EvacuationLoops(draft, situation, assignment, inputs).disable();
         if (policy.has(Behavior.RESOLVE_STUCK_ACTIONS))
@@ -73,6 +75,8 @@ public final class PlanSettler {
                 && inputs.leadsTo(then, relation, then);
     }
 
+    /// Whether a constraint orders an action of a VM after an action on that VM's own guest node. Only the scheduler may
+    /// order these two.
     private static boolean contradictsGuest(Relation relation, Action then) {
         if (relation.has(OrderFlag.CLUSTER_MADE) || relation.other().resource().isEmpty())
             return false;

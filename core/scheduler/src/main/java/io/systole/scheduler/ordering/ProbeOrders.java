@@ -57,6 +57,7 @@ final class ProbeOrders {
                     draft.relate(probe, shutdown, OrderFlag.PLAIN);
     }
 
+    /// Extends the existing orders after the resource's probes to the starts and restarts that follow from them.
     private void afterProbes(Primitive resource) {
         for (Action probe : draft.all(resource, Task.MONITOR)) {
             for (Relation relation : List.copyOf(probe.after()).reversed()) {
@@ -71,13 +72,13 @@ final class ProbeOrders {
     /// A probe that can't run prevents starts of inactive instances of the same clone.
     private void preventStarts(Action probe, Relation relation, Action then) {
         Resource top = probe.resource().orElseThrow().topIncludingBundle();
-        boolean ownStart =
+        boolean isOwnCloneStart =
                 then.is(Task.START)
                         && then.belongsTo(top)
                         && (top instanceof Clone || top instanceof Bundle)
                         && !probe.isRunnable()
                         && !relation.has(OrderFlag.GATE);
-        if (!ownStart) return;
+        if (!isOwnCloneStart) return;
         for (Relation next : List.copyOf(then.after()).reversed()) {
             Action start = next.other();
             boolean waits =
@@ -111,7 +112,9 @@ final class ProbeOrders {
         }
     }
 
-    /// Whether the relation leads from a collective to its children.
+    /// Whether `next` belongs to a member or instance of the collective, which would restart with the collective. The
+    /// probed resource's own parent doesn't count. Of an interleaved clone only the instance on the probed resource's node
+    /// counts.
     private boolean leadsInside(
             Action probe, @org.jspecify.annotations.Nullable Resource collective, Action next) {
         if (!(collective instanceof Collective) || next.resource().isEmpty()) return false;
@@ -150,6 +153,8 @@ final class ProbeOrders {
         }
     }
 
+    /// Returns the flags for the order after a probe. It only sets a sequence, but keeps the conditions under which the
+    /// order after the stop applies.
     private static OrderFlags flagsFor(OrderFlags flags) {
         if (flags.isJust(OrderFlag.REQUIRED_SAME_NODE)
                 || flags.isJust(OrderFlag.SAME_NODE_OR_TARGET)) return flags;
@@ -160,6 +165,8 @@ final class ProbeOrders {
         return probeFlags;
     }
 
+    /// Whether the action needn't wait for the probe. A node is unfenced before it is probed, and the shutdown of one node
+    /// does not depend on probes on another.
     private static boolean isExempt(Action probe, Action waits) {
         boolean sameNode = probe.node().isPresent() && probe.node().equals(waits.node());
         boolean unfencing = waits.isUnfencing() && sameNode;

@@ -27,6 +27,7 @@ final class RequirementPropagation {
     /// Deeper updates are deferred, to avoid a stack overflow.
     private static final int MAX_DEPTH = 600;
 
+    /// The limit of runs in [#runUntilSettled].
     private static final int MAX_RUNS = 8;
 
     private final PlanDraft draft;
@@ -76,6 +77,7 @@ final class RequirementPropagation {
         }
     }
 
+    /// Applies all relations in which `then` is the later action, and recursively updates the actions that this affects.
     void update(Action then) {
         if (depth > MAX_DEPTH) {
             deferred.add(then);
@@ -88,6 +90,8 @@ final class RequirementPropagation {
 
     private void settle(Action then) {
         var remembered = Stored.of(then);
+        // An action that needs some runnable earlier actions has them counted afresh in each
+        // update.
         if (then.minimumRunnable() > 0) {
             then.setRunnableFirsts(0);
             then.setRunnable(false);
@@ -111,6 +115,7 @@ final class RequirementPropagation {
             }
             boolean firstChanged = relation.has(OrderFlag.CANCELS_FIRST) && cancel(first, then);
             Action completed = completionOf(first, then);
+            // An order after a collective's start or stop is moved to the completion of that task.
             if (completed != first) {
                 if (draft.relate(completed, then, relation.flags())) {
                     thenChanged = true;
@@ -138,11 +143,13 @@ final class RequirementPropagation {
         if (fails && ofCollective) blocking.spread(then, this);
     }
 
+    /// Updates all actions that are ordered directly after this one.
     void updateAfter(Action action) {
         var after = action.after();
         for (int i = after.size() - 1; i >= 0; i--) update(after.get(i).other());
     }
 
+    /// Applies [OrderFlag#CANCELS_FIRST], and returns whether `first` has become optional.
     private boolean cancel(Action first, Action then) {
         if (first.resource().isEmpty() || then.isOptional() || first.isOptional()) return false;
         first.makeOptional();
@@ -163,11 +170,11 @@ final class RequirementPropagation {
     /// Returns the action that `then` really waits for. Actions ordered after the start of a group, clone or bundle wait until
     /// all its children run or, if it has notifications, until the notifications are confirmed.
     private Action completionOf(Action first, Action then) {
-        Resource of = first.resource().orElse(null);
-        Resource other = then.resource().orElse(null);
-        if (of == null || other == null) return first;
-        if (of.includes(other)) return first;
-        if (!(of instanceof Collective) || first.isRecurring()) return first;
+        Resource firstResource = first.resource().orElse(null);
+        Resource thenResource = then.resource().orElse(null);
+        if (firstResource == null || thenResource == null) return first;
+        if (firstResource.includes(thenResource)) return first;
+        if (!(firstResource instanceof Collective) || first.isRecurring()) return first;
 
         TaskName task = first.task().completion();
         boolean complete =
@@ -177,13 +184,13 @@ final class RequirementPropagation {
                 };
         if (!complete || first.key().contains("_notify_")) return first;
         boolean notifies =
-                of.options().notifies()
-                        && (of instanceof Clone || of instanceof Bundle || of.isBundled());
+                firstResource.options().notifies()
+                        && (firstResource instanceof Clone || firstResource instanceof Bundle || firstResource.isBundled());
         if (notifies) {
-            String key = of.id() + "_confirmed-post_notify_" + task + "_0";
-            return draft.named(of, key).orElse(first);
+            String key = firstResource.id() + "_confirmed-post_notify_" + task + "_0";
+            return draft.named(firstResource, key).orElse(first);
         }
-        return draft.newest(of, task).orElse(first);
+        return draft.newest(firstResource, task).orElse(first);
     }
 
     /// The properties of an action at one moment.

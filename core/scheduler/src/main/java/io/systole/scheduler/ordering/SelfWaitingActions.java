@@ -24,28 +24,30 @@ record SelfWaitingActions(
         var suspects = new HashSet<Action>();
         for (Action then : draft.actions())
             for (Relation relation : then.before())
-                if (relation.has(OrderFlag.YIELDS) || departs(relation))
+                if (relation.has(OrderFlag.YIELDS) || leavesLiveFirst(relation))
                     suspects.add(relation.other());
         for (Action first : List.copyOf(draft.actions()))
             if (suspects.contains(first) || isBehindConnection(first))
                 for (Relation after : List.copyOf(first.after())) resolve(first, after.other());
     }
 
+    /// Breaks the cycle if `then` waits for `first`, and `first` also waits for `then`.
     private void resolve(Action first, Action then) {
         boolean isProbe = first.isProbe() && isBehindConnection(first);
         for (Relation relation : List.copyOf(then.before())) {
             if (relation.other() != first) continue;
-            boolean departs = departs(relation);
-            boolean yields = isProbe || relation.has(OrderFlag.YIELDS);
-            if (!yields && !departs) continue;
+            boolean leavesLive = leavesLiveFirst(relation);
+            boolean mayBeDropped = isProbe || relation.has(OrderFlag.YIELDS);
+            if (!mayBeDropped && !leavesLive) continue;
             if (!inputs.accepts(relation, then)) continue;
-            if (yields && inputs.waitsFor(first, then, _ -> true)) relation.disable();
-            else if (departs && inputs.waitsFor(first, then, SelfWaitingActions::isCertain))
+            if (mayBeDropped && inputs.waitsFor(first, then, _ -> true)) relation.disable();
+            else if (leavesLive && inputs.waitsFor(first, then, SelfWaitingActions::isCertain))
                 forbidLiveMove(first, then);
         }
     }
 
-    private static boolean departs(Relation relation) {
+    /// Whether the later action waits for a resource to leave its node, and that resource is to leave by live migration.
+    private static boolean leavesLiveFirst(Relation relation) {
         return relation.has(OrderFlag.LEAVES_FIRST) && relation.other().isMigratable();
     }
 

@@ -55,6 +55,8 @@ public final class SummaryNodes {
         }
     }
 
+    /// Repeats Pacemaker's look-ups for one primitive. The conditions have no meaning of their own: they only reproduce
+    /// which look-ups Pacemaker makes.
     private void lookUpActions(Primitive resource) {
         var activity = situation.of(resource);
         var current =

@@ -169,6 +169,7 @@ public final class Action {
         return shown;
     }
 
+    /// Whether the DC can execute the action itself, so that the action's node needn't be online.
     public boolean mayRunOnDc() {
         return mayRunOnDc;
     }
@@ -178,13 +179,14 @@ public final class Action {
         return rescheduled;
     }
 
-    /// Whether this is the stop of a leftover of a completed migration.
+    /// Whether this is the stop of a leftover of a completed migration. Unlike other stops, it doesn't make the resource's
+    /// start required.
     public boolean abortsMigration() {
         return abortsMigration;
     }
 
-    /// Whether a stop only removes what a migration left on a node where the resource doesn't run. Such a stop
-    /// interrupts nothing.
+    /// Whether a stop only removes what a migration left on a node where the resource doesn't run. Such a stop interrupts
+    /// nothing, so it doesn't wait for the resource's dependants.
     public boolean cleansUp() {
         return cleansUp;
     }
@@ -202,6 +204,8 @@ public final class Action {
         return Optional.ofNullable(culprit);
     }
 
+    /// Returns the priority of the action's step in the graph. A step of priority 1,000,000 begins even in an aborted
+    /// transition.
     public int priority() {
         return priority;
     }

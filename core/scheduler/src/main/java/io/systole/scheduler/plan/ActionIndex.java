@@ -125,7 +125,8 @@ final class ActionIndex {
         return Optional.empty();
     }
 
-    /// Whether the task's slot holds all its actions, so that there is no need to search the whole list.
+    /// Whether all actions of this task are in its slot for the interval 0, so that there is no need to search the whole
+    /// list. That holds for tasks that change a resource's state, because they never recur.
     private static boolean isCompleteInSlot(TaskName task) {
         return task.atomic().changesState();
     }

@@ -41,12 +41,16 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
             // If a resource doesn't migrate live after all, others wait for its stop instead.
             if (relation.has(OrderFlag.LEAVES_FIRST) && first.task().isMigration()) return false;
             if (relation.flags().isWithin(notBlocking)) return false;
+            // These flags have already decided whether `then` can run without `first`.
             if (relation.has(OrderFlag.GATE_COUNT) || relation.has(OrderFlag.MIGRATION_CHAIN))
                 return false;
         }
+        // Two resources that both migrate live stay up, so neither waits for the other.
         if (relation.has(OrderFlag.LEAVES_FIRST) && first.isMigratable() && then.isMigratable())
             return false;
         if (relation.has(OrderFlag.FIRST_NOT_MIGRATING) && first.isMigratable()) return false;
+        // As in Pacemaker, a mere sequence doesn't wait for a stop that belongs to a live
+        // migration.
         if (relation.flags().isJust(OrderFlag.PLAIN)
                 && first.isMigratable()
                 && first.key().endsWith("_stop_0")) return false;
@@ -89,15 +93,15 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
     /// Whether `then` waits for `first` to free capacity: `first` must be on the node of `then`, or on its migration target.
     private static boolean acceptsCapacity(Relation relation, Action first, Action then) {
         boolean migrates = then.is(Task.MIGRATE_TO) && then.resource().isPresent();
-        boolean holds =
+        boolean applies =
                 migrates
                         ? first.node()
                                 .map(Node::name)
                                 .map(Object::toString)
                                 .equals(Optional.ofNullable(then.meta().get("migrate_target")))
                         : first.node().equals(then.node()) && first.isRequired();
-        if (!holds) relation.disable();
-        return holds;
+        if (!applies) relation.disable();
+        return applies;
     }
 
     /// Whether `then` belongs to a clone, and `first` stops a failed, unmanaged resource. The clone doesn't wait for that stop.

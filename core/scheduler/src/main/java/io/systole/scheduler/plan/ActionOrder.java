@@ -43,10 +43,12 @@ public record ActionOrder(End first, End then, OrderFlags flags) {
         }
     }
 
+    /// Returns the end of an order that stands for all non-recurring actions of the resource with this task.
     public static End side(Resource resource, TaskName task) {
         return new End.Of(resource, task);
     }
 
+    /// Returns the end of an order that stands for this action alone.
     public static End side(Action action) {
         return new End.This(action);
     }

@@ -119,6 +119,7 @@ public final class ActionPlan {
         return action.isRunnable() && !excluded.contains(action);
     }
 
+    /// Whether the plan has a probe of the resource that is required and can run.
     public boolean probes(Primitive resource) {
         return due(resource, Task.MONITOR).findAny().isPresent();
     }

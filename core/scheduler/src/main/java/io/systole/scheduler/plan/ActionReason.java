@@ -31,10 +31,15 @@ public sealed interface ActionReason {
 
     /// The effect that one action has on another.
     enum Effect {
+        /// The other action has made this one required.
         REQUIRED,
+        /// The other action keeps this one from running.
         UNRUNNABLE,
+        /// The other action keeps this one from being part of a live migration.
         NOT_LIVE,
+        /// This action can't run, because the start or promotion of a colocation partner can't.
         COLOCATED,
+        /// This unfencing is required by the other action.
         UNFENCING
     }
 

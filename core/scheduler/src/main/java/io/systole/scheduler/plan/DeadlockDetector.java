@@ -25,6 +25,7 @@ public final class DeadlockDetector {
     private DeadlockDetector(ActionPlan plan, Set<PlannedAction> impossible) {
         this.plan = plan;
         for (PlannedAction action : plan.chosen()) {
+            // An impossible action waits for one input that never comes.
             if (impossible.contains(action)) waiting.put(action, 1);
             if (impossible.contains(action)) continue;
             int inputs = 0;
@@ -50,6 +51,8 @@ public final class DeadlockDetector {
     /// Returns the actions that can never begin. If part of a live migration can't happen, all actions of that migration are
     /// included.
     public static Set<PlannedAction> stuckActions(ActionPlan plan) {
+        // The other actions of a stuck migration may block further actions, so repeat until no more
+        // are found.
         Set<PlannedAction> stuckActions = Set.of();
         while (true) {
             var detector = finished(plan, stuckActions);
@@ -57,14 +60,14 @@ public final class DeadlockDetector {
             for (PlannedAction action : plan.chosen())
                 if (detector.isStuck(action)) {
                     more.add(action);
-                    if (isHalfOfMove(action)) more.addAll(detector.moveOf(action));
+                    if (isMigrationStep(action)) more.addAll(detector.moveOf(action));
                 }
             if (more.equals(stuckActions)) return stuckActions;
             stuckActions = more;
         }
     }
 
-    private static boolean isHalfOfMove(PlannedAction action) {
+    private static boolean isMigrationStep(PlannedAction action) {
         return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
     }
 
@@ -91,6 +94,7 @@ public final class DeadlockDetector {
         return waiting.getOrDefault(action, 0) > 0;
     }
 
+    /// Returns the cycles or, if there are none, the resources whose stops and migrations wait for an impossible action.
     private List<Deadlock> deadlocks() {
         var found = new ArrayList<Deadlock>();
         Set<PlannedAction> visited = new LinkedHashSet<>();
@@ -102,7 +106,7 @@ public final class DeadlockDetector {
         if (!found.isEmpty()) return found;
         var blocked = new LinkedHashSet<Primitive>();
         for (PlannedAction action : plan.chosen())
-            if (isStuck(action) && changes(action)) action.primitive().ifPresent(blocked::add);
+            if (isStuck(action) && leavesNode(action)) action.primitive().ifPresent(blocked::add);
         return blocked.isEmpty()
                 ? List.of()
                 : List.of(new Deadlock.Impossible(List.copyOf(blocked)));
@@ -133,11 +137,12 @@ public final class DeadlockDetector {
     private static List<Primitive> owners(List<PlannedAction> loop) {
         var owners = new LinkedHashSet<Primitive>();
         for (PlannedAction action : loop)
-            if (changes(action)) action.primitive().ifPresent(owners::add);
+            if (leavesNode(action)) action.primitive().ifPresent(owners::add);
         return List.copyOf(owners);
     }
 
-    private static boolean changes(PlannedAction action) {
+    /// Whether the action takes its resource off a node.
+    private static boolean leavesNode(PlannedAction action) {
         return switch (action.task()) {
             case Task.MIGRATE_TO, Task.MIGRATE_FROM, Task.STOP -> true;
             default -> false;

@@ -116,12 +116,12 @@ public final class PlanDraft {
             Interval interval,
             @Nullable Node node,
             Necessity necessity) {
-        Action action = unlisted(resource, task, interval, node, necessity);
+        Action action = makeUnindexed(resource, task, interval, node, necessity);
         actionIndex(resource).add(action);
         return action;
     }
 
-    private Action unlisted(
+    private Action makeUnindexed(
             Resource resource,
             TaskName task,
             Interval interval,
@@ -143,7 +143,7 @@ public final class PlanDraft {
     /// Adds a required operation, even if one with the same key exists. The operation can't be looked up, so an order that names
     /// only a resource and a task doesn't apply to it.
     public Action addUnindexed(Resource resource, TaskName task, Interval interval, Node node) {
-        Action action = unlisted(resource, task, interval, node, Necessity.REQUIRED);
+        Action action = makeUnindexed(resource, task, interval, node, Necessity.REQUIRED);
         action.setOwnParameters(details.parametersOf(action, node));
         updateRunnable(action);
         return action;
@@ -160,6 +160,8 @@ public final class PlanDraft {
         return revision.number();
     }
 
+    /// Applies the requested necessity. An unmanaged resource is only monitored, so its non-recurring operations become
+    /// optional.
     private void updateNecessity(Action action, Resource resource, Necessity necessity) {
         boolean isUnmanaged =
                 !details.isManaged(resource)
@@ -308,6 +310,7 @@ public final class PlanDraft {
         return moves.get(resource.index());
     }
 
+    /// Records how the resource moves.
     public void moves(Primitive resource, MoveKind move) {
         moves.set(resource.index(), move);
     }
@@ -328,6 +331,7 @@ public final class PlanDraft {
         for (Action action : actionsOf(resource)) {
             if (action.is(Task.STOP)) action.require();
             else if (action.is(Task.START)) action.setRunnable(false);
+            // The expected exit code 7 means "not running".
             else if (action.isRecurring() && !"7".equals(action.meta().get("op_target_rc")))
                 action.setRunnable(false);
         }

@@ -68,6 +68,8 @@ public final class PlannedAction {
         return task.equals(taskName);
     }
 
+    /// Whether this really fences a node: it is neither an unfencing, nor the pseudo-action that stands for a guest node's
+    /// reset.
     public boolean isFencing() {
         return is(Task.FENCE) && !isUnfencing() && !pseudo;
     }
@@ -124,7 +126,7 @@ public final class PlannedAction {
         return pseudo;
     }
 
-    /// See [Action#cleansUp].
+    /// Whether this stop only removes the leftover of a migration, and so interrupts nothing.
     public boolean cleansUp() {
         return cleansUp;
     }

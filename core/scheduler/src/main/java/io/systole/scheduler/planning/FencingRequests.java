@@ -22,12 +22,13 @@ import java.util.Optional;
 ///
 /// Requests for unfencing do nothing if the cluster doesn't use it, or if the resource doesn't need it.
 public final class FencingRequests {
+    /// The fence action that unfences a node: it gives the node access to shared devices.
     private static final String ON = "on";
 
     private final PlanDraft draft;
     private final Situation situation;
     private final Assignment assignment;
-    private final String operation;
+    private final String configuredAction;
     private final Optional<UnfencingDigests> digests;
     private final boolean unfences;
 
@@ -36,7 +37,7 @@ public final class FencingRequests {
         this.situation = situation;
         this.assignment = assignment;
         var options = situation.inventory().options();
-        this.operation = options.fencingAction();
+        this.configuredAction = options.fencingAction();
         this.digests =
                 options.unfencing()
                         ? Optional.of(new UnfencingDigests(situation))
@@ -46,7 +47,7 @@ public final class FencingRequests {
 
     /// Returns the fencing action of a node, which is optional until something requires it.
     public Action fencing(Node node) {
-        return fencing(node, operation);
+        return fencing(node, configuredAction);
     }
 
     /// Adds an optional fencing. If a node's fencing is requested several times, the first reason is kept.
@@ -61,11 +62,13 @@ public final class FencingRequests {
         Action fence = fencing(node);
         fence.require();
         fence.suggestReason(new ActionReason.Remark("node is unclean"));
+        // The delay applies only if an earlier request has asked for it.
         if (fence.meta().containsKey("priority-fencing-delay"))
             PriorityDelay.apply(fence, node, situation);
         return fence;
     }
 
+    /// Returns the node's action for `fenceAction`, such as `reboot` or `on`, and creates it if necessary.
     public Action fencing(Node node, String fenceAction) {
         String key = "stonith-" + node.name() + "-" + fenceAction;
         var known = draft.knownClusterAction(key);
@@ -160,16 +163,16 @@ public final class FencingRequests {
     /// which the device may run instead.
     public void unfenceAgain(Primitive device, Node node, String reason) {
         if (!unfences) return;
-        var nodes = canBeUnfenced(node) ? List.of(node) : assignment.allowedNodes(device);
+        var nodes = isCleanAndStaying(node) ? List.of(node) : assignment.allowedNodes(device);
         for (Node candidate : nodes) {
-            if (!canBeUnfenced(candidate)) continue;
+            if (!isCleanAndStaying(candidate)) continue;
             Action unfence = fencing(candidate, ON);
             unfence.require();
             unfence.suggestReason(new ActionReason.Remark(reason));
         }
     }
 
-    private boolean canBeUnfenced(Node node) {
+    private boolean isCleanAndStaying(Node node) {
         var condition = situation.of(node);
         return condition.isClean() && !condition.shuttingDown();
     }

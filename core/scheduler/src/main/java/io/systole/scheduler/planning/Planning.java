@@ -64,6 +64,7 @@ public final class Planning {
         assignment = assignment.withLostNodes(demands);
     }
 
+    /// Updates the assignment with the changes that the planning of probes has made.
     public void noteProbes(DiscoveryLimits limits) {
         assignment = assignment.withDiscoveryLimits(limits);
     }

@@ -24,27 +24,27 @@ public record ColocatedMigrations(PlanDraft draft, Needs needs) {
         for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);
     }
 
-    private void add(Primitive user) {
-        if (!(draft.moveOf(user) instanceof MoveKind.Live(var from, var to, _))) return;
-        for (Need need : needs.of(user))
+    private void add(Primitive dependant) {
+        if (!(draft.moveOf(dependant) instanceof MoveKind.Live(var from, var to, _))) return;
+        for (Need need : needs.of(dependant))
             if (need.kind() == Need.Kind.COLOCATION && !need.whenPromoted())
-                need.resource().forEachPrimitive(partner -> add(user, from, to, partner, need));
+                need.resource().forEachPrimitive(partner -> add(dependant, from, to, partner, need));
     }
 
-    private void add(Primitive user, Node from, Node to, Primitive partner, Need need) {
+    private void add(Primitive dependant, Node from, Node to, Primitive partner, Need need) {
         relate(
-                on(from, user, Task.STOP),
-                on(from, partner, need.promoted() ? Task.DEMOTE : Task.STOP),
+                actionOn(from, dependant, Task.STOP),
+                actionOn(from, partner, need.promoted() ? Task.DEMOTE : Task.STOP),
                 OrderFlag.LEAVES_FIRST);
 
         relate(
-                on(to, partner, need.promoted() ? Task.PROMOTE : Task.START),
-                on(from, user, Task.MIGRATE_TO),
+                actionOn(to, partner, need.promoted() ? Task.PROMOTE : Task.START),
+                actionOn(from, dependant, Task.MIGRATE_TO),
                 OrderFlag.GATE,
                 OrderFlag.FIRST_NOT_MIGRATING);
     }
 
-    private Optional<Action> on(Node node, Primitive resource, Task task) {
+    private Optional<Action> actionOn(Node node, Primitive resource, Task task) {
         return draft.actionsOn(resource, task, node).stream().findFirst();
     }
 

@@ -7,9 +7,9 @@ import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import java.util.function.Predicate;
 
-/// Delays the stops of displaced resources until after fencing. Example: `db` is recovered from a lost node, and displaces `web`
-/// from node1. `db` can't start before the lost node is fenced, so `web` stops only after the fencing. If the fencing fails,
-/// `web` keeps running.
+/// Delays the stops of *displaced* resources, which give up their node for a more important one, until after fencing.
+/// Example: `db` is recovered from a lost node, and displaces `web` from node1. `db` can't start before the lost node is
+/// fenced, so `web` stops only after the fencing. If the fencing fails, `web` keeps running.
 public final class DisplacedAfterFencing {
     private DisplacedAfterFencing() {}
 
@@ -18,6 +18,7 @@ public final class DisplacedAfterFencing {
         var fencings = plan.chosen().stream().filter(PlannedAction::isFencing).toList();
         if (fencings.isEmpty()) return plan;
         var paths = new PlanPaths(plan);
+        // A stop that a fencing waits for can't be delayed, because that would close a cycle.
         var before = paths.withPredecessors(fencings);
         return plan.withOrders(
                 fencings,

@@ -22,17 +22,19 @@ public record EvacuationLoops(
         PlanDraft draft, Situation situation, Assignment assignment, ActionInputs inputs) {
     public void disable() {
         for (Action fence : draft.actions()) {
-            boolean waits =
+            boolean followsEvacuation =
                     fence.is(Task.FENCE)
                             && fence.node()
                                     .map(assignment::of)
                                     .filter(it -> it.isBeingEvacuated())
                                     .isPresent();
-            if (!waits) continue;
-            for (boolean othersFirst : new boolean[] {true, false})
-                for (Action leave : draft.actions())
-                    if (leaves(leave, fence.node().orElseThrow()))
-                        disableLoops(leave, fence, othersFirst);
+            if (!followsEvacuation) continue;
+            // The first pass spares the orders between migrations. The second pass drops those of
+            // them that are still part of a cycle.
+            for (boolean keepsMigrationOrders : new boolean[] {true, false})
+                for (Action migration : draft.actions())
+                    if (leaves(migration, fence.node().orElseThrow()))
+                        disableLoops(migration, fence, keepsMigrationOrders);
         }
     }
 
@@ -42,27 +44,31 @@ public record EvacuationLoops(
                 && node.name().value().equals(action.meta().get("migrate_source"));
     }
 
-    private void disableLoops(Action leave, Action fence, boolean onlyOfOthers) {
-        for (Relation relation : leave.before()) {
-            if (relation.other().isOfSameResourceAs(leave)) continue;
-            if (onlyOfOthers && relation.other().task().isMigration()) continue;
-            if (!inputs.leadsTo(fence, relation, leave)) continue;
+    /// Disables the relations by which the migration would wait for the fencing. A wait for capacity is kept if the cycle
+    /// can be broken further back.
+    private void disableLoops(Action migration, Action fence, boolean keepsMigrationOrders) {
+        for (Relation relation : migration.before()) {
+            if (relation.other().isOfSameResourceAs(migration)) continue;
+            if (keepsMigrationOrders && relation.other().task().isMigration()) continue;
+            if (!inputs.leadsTo(fence, relation, migration)) continue;
             boolean isForRoom = relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET);
             if (isForRoom) dontWaitForFailed(relation.other(), fence, new HashSet<>());
-            if (!isForRoom || inputs.leadsTo(fence, relation, leave)) relation.disable();
+            if (!isForRoom || inputs.leadsTo(fence, relation, migration)) relation.disable();
         }
     }
 
-    private void dontWaitForFailed(Action at, Action fence, Set<Action> seen) {
-        if (!seen.add(at)) return;
-        for (Relation earlier : at.before()) {
-            if (!inputs.accepts(earlier, at)) continue;
-            boolean stopsElsewhere = at.is(Task.STOP) && !stopsWith(fence, at);
+    /// Walks back from `action`, and disables two kinds of waits: of a stop elsewhere for a failed resource's stop on the
+    /// fenced node, and of a clone's "stop" for the fencing.
+    private void dontWaitForFailed(Action action, Action fence, Set<Action> seen) {
+        if (!seen.add(action)) return;
+        for (Relation earlier : action.before()) {
+            if (!inputs.accepts(earlier, action)) continue;
+            boolean stopsElsewhere = action.is(Task.STOP) && !isStopOnFencedNode(fence, action);
             boolean forFailed =
                     stopsElsewhere
-                            && stopsWith(fence, earlier.other())
+                            && isStopOnFencedNode(fence, earlier.other())
                             && hasFailed(earlier.other());
-            boolean forInstances = earlier.other() == fence && precedesInstanceStops(at);
+            boolean forInstances = earlier.other() == fence && precedesInstanceStops(action);
             if (forFailed || forInstances) earlier.disable();
             else dontWaitForFailed(earlier.other(), fence, seen);
         }
@@ -74,7 +80,7 @@ public record EvacuationLoops(
         return action.is(Task.STOP) && action.resource().orElse(null) instanceof Clone;
     }
 
-    private static boolean stopsWith(Action fence, Action action) {
+    private static boolean isStopOnFencedNode(Action fence, Action action) {
         return action.is(Task.STOP) && fence.node().filter(action::isOn).isPresent();
     }
 

@@ -29,6 +29,7 @@ public final class MigrationPriority {
     /// The number of each action's followers that [#measure] has not handled yet.
     private final Map<Action, Integer> waiting = new HashMap<>();
 
+    /// The length of the longest chain of actions that follows each action.
     private final Map<Action, Integer> lengths = new HashMap<>();
 
     private MigrationPriority(List<Action> chosen) {
@@ -37,9 +38,9 @@ public final class MigrationPriority {
 
     /// Sorts the migrations by urgency. All other actions keep their sequence.
     public static List<Action> sort(List<Action> chosen, Constraints constraints) {
-        long leaving = chosen.stream().filter(MigrationPriority::isMigrateTo).count();
-        if (leaving == 0) return chosen;
-        if (leaving == 1) return startsFirst(chosen);
+        long migrations = chosen.stream().filter(MigrationPriority::isMigrateTo).count();
+        if (migrations == 0) return chosen;
+        if (migrations == 1) return startsFirst(chosen);
         var priority = new MigrationPriority(chosen);
         priority.link(constraints);
         priority.measure();
@@ -73,6 +74,8 @@ public final class MigrationPriority {
         return action.is(Task.MIGRATE_TO);
     }
 
+    /// Builds the graph of chains from the accepted relations, and from the mandatory orderings between migrating
+    /// resources.
     private void link(Constraints constraints) {
         var departures = new HashMap<Resource, Action>();
         for (Action action : chosen) {

@@ -28,18 +28,19 @@ public record MigrationTargetOrders(PlanDraft draft, Assignment assignment) {
         var start = draft.newest(resource, Task.START, to);
         if (migrateTo.isEmpty() || start.isEmpty()) return;
         for (Relation relation : List.copyOf(start.get().before())) {
-            if (preparesNode(relation, to))
+            if (unfencesTarget(relation, to))
                 draft.relate(relation.other(), migrateTo.get(), OrderFlag.PLAIN);
-            else if (clearsNode(relation, to))
+            else if (vacatesTarget(relation, to))
                 draft.relate(relation.other(), migrateTo.get(), OrderFlag.PLAIN, OrderFlag.GATE);
         }
     }
 
-    private static boolean preparesNode(Relation relation, Node to) {
+    private static boolean unfencesTarget(Relation relation, Node to) {
         return relation.other().isUnfencing() && relation.other().isOn(to);
     }
 
-    private static boolean clearsNode(Relation relation, Node to) {
+    /// Whether the earlier action stops or demotes, on the target, a resource that the VM must not run beside.
+    private static boolean vacatesTarget(Relation relation, Node to) {
         Action first = relation.other();
         return relation.has(OrderFlag.REQUIRED_SAME_NODE)
                 && first.isOn(to)

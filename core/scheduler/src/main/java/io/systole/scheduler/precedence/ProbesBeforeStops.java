@@ -21,7 +21,7 @@ public final class ProbesBeforeStops {
     private ProbesBeforeStops() {}
 
     public static void add(PlanDraft draft, Situation situation, Needs needs) {
-        var ends = new LinkedHashMap<Node, List<Action>>();
+        var stopsByNode = new LinkedHashMap<Node, List<Action>>();
         for (Action action : draft.actions())
             if ((action.is(Task.STOP) || action.is(Task.DEMOTE))
                     && action.isRequired()
@@ -29,24 +29,26 @@ public final class ProbesBeforeStops {
                     && !action.isMigratable())
                 action.node()
                         .ifPresent(node ->
-                                ends.computeIfAbsent(node, _ -> new ArrayList<>()).add(action));
+                                stopsByNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(action));
         for (Action probe : draft.actions()) {
             if (!probe.isProbe() || !(probe.resource().orElse(null) instanceof Primitive probed))
                 continue;
             // A migration-check follows the arrival, which may itself wait for such a stop.
             if (probe.meta().containsKey(MigrationMeta.CHECK)) continue;
-            for (Action end : probe.node().map(ends::get).orElse(List.of()))
-                if (end.resource().filter(it -> isNeeded(it, probed, needs)).isPresent())
-                    draft.relate(probe, end, OrderFlag.PLAIN, OrderFlag.YIELDS);
+            // The probed resource may run on this node, and need what is stopped there.
+            for (Action stop : probe.node().map(stopsByNode::get).orElse(List.of()))
+                if (stop.resource().filter(it -> isNeeded(it, probed, needs)).isPresent())
+                    draft.relate(probe, stop, OrderFlag.PLAIN, OrderFlag.YIELDS);
+            // The probed resource may only seem to be down, so its dependants don't stop yet.
             if (situation.of(probed).isActive()) continue;
-            for (List<Action> onNode : ends.values())
-                for (Action end : onNode)
-                    if (end.primitive().filter(user -> isNeeded(probed, user, needs)).isPresent())
-                        draft.relate(probe, end, OrderFlag.PLAIN, OrderFlag.YIELDS);
+            for (List<Action> onNode : stopsByNode.values())
+                for (Action stop : onNode)
+                    if (stop.primitive().filter(dependant -> isNeeded(probed, dependant, needs)).isPresent())
+                        draft.relate(probe, stop, OrderFlag.PLAIN, OrderFlag.YIELDS);
         }
     }
 
-    private static boolean isNeeded(Resource resource, Primitive user, Needs needs) {
-        return needs.of(user).stream().anyMatch(need -> need.includes(resource));
+    private static boolean isNeeded(Resource resource, Primitive dependant, Needs needs) {
+        return needs.of(dependant).stream().anyMatch(need -> need.includes(resource));
     }
 }

@@ -22,6 +22,7 @@ public final class Recoveries {
         return found;
     }
 
+    /// Whether the action really starts or promotes a primitive other than a fence device.
     public static boolean bringsUp(PlannedAction action) {
         return (action.is(Task.START) || action.is(Task.PROMOTE))
                 && !action.isPseudo()
@@ -32,6 +33,8 @@ public final class Recoveries {
         return action.primitive().filter(it -> !it.isUnique()).isPresent();
     }
 
+    /// Whether neither the action's resource nor an interchangeable instance runs healthy on a clean node. For a
+    /// promotion, only promoted instances count.
     private static boolean isDown(PlannedAction action, Situation situation) {
         Primitive resource = action.primitive().orElseThrow();
         var instances =

@@ -52,44 +52,45 @@ public final class RestartsAfterBoot {
                 PostponedBoots.of(situation, needs, this::isProbed, this::isStopped);
         boolean hasChanged = false;
         for (Resource resource : situation.inventory().all()) {
-            if (!(resource instanceof Primitive user)) continue;
-            if (!situation.of(user).isActive() && isProbed(user)) probeFirst(user);
-            if (!mayRestart(user)) continue;
-            List<Action> boots = boots(user);
+            if (!(resource instanceof Primitive dependant)) continue;
+            if (!situation.of(dependant).isActive() && isProbed(dependant)) probeFirst(dependant);
+            if (!mayRestart(dependant)) continue;
+            List<Action> boots = boots(dependant);
             if (boots.isEmpty()
                     || boots.stream()
                             .flatMap(it -> it.primitive().stream())
                             .anyMatch(postponed::contains)) continue;
-            restart(user, boots);
+            restart(dependant, boots);
             hasChanged = true;
         }
         return hasChanged;
     }
 
     /// Orders the dependant's probes before the boots, because a probe that finds the dependant running ends the transition.
-    private void probeFirst(Primitive user) {
-        for (Action boot : boots(user))
+    private void probeFirst(Primitive dependant) {
+        for (Action boot : boots(dependant))
             if (!(boot.primitive().orElseThrow().top() instanceof Clone))
-                for (Action probe : draft.actionsOf(user))
+                for (Action probe : draft.actionsOf(dependant))
                     if (probe.isProbe() && probe.node().filter(Node::isClusterNode).isPresent())
                         draft.relate(probe, boot, OrderFlag.PLAIN, OrderFlag.YIELDS);
     }
 
-    private boolean mayRestart(Primitive user) {
-        var activity = situation.of(user);
+    /// Whether the dependant runs healthy on one node, and may be stopped there. Clone instances are not restarted.
+    private boolean mayRestart(Primitive dependant) {
+        var activity = situation.of(dependant);
         return activity.active().size() == 1
                 && situation.of(activity.active().getFirst()).isClean()
                 && !activity.failed()
                 && !activity.isLocationUncertain()
-                && !(user.top() instanceof Clone)
-                && assignment.isManaged(user)
-                && !assignment.holds().keepsRunning(user);
+                && !(dependant.top() instanceof Clone)
+                && assignment.isManaged(dependant)
+                && !assignment.holds().keepsRunning(dependant);
     }
 
     /// Returns the starts of the resource's dependencies that are down, or none if one of them stays down.
-    private List<Action> boots(Primitive user) {
+    private List<Action> boots(Primitive dependant) {
         var boots = new ArrayList<Action>();
-        for (Need need : needs.of(user)) {
+        for (Need need : needs.of(dependant)) {
             if (!need.restartsAfterBoot()) continue;
             List<Primitive> down = need.down(situation);
             var starts =
@@ -124,12 +125,13 @@ public final class RestartsAfterBoot {
                         .isPresent();
     }
 
-    private void restart(Primitive user, List<Action> boots) {
+    /// Orders the dependant's stop before each boot, and its start after it. A restart replaces any live migration.
+    private void restart(Primitive dependant, List<Action> boots) {
         for (Action boot : boots) {
             for (Action stop :
-                    draft.actionsOn(user, Task.STOP, situation.of(user).active().getFirst()))
+                    draft.actionsOn(dependant, Task.STOP, situation.of(dependant).active().getFirst()))
                 draft.addRelation(stop, boot, OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS));
-            for (Action start : draft.all(user, Task.START)) {
+            for (Action start : draft.all(dependant, Task.START)) {
                 draft.addRelation(
                         boot, start, OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_THEN));
                 if (!start.isMigratable()) continue;

@@ -30,7 +30,8 @@ public record ProbeScope(Situation situation, Assignment assignment) {
         return assignment.discovery(resource, node) == ResourceDiscovery.NEVER;
     }
 
-    /// Whether probes are disabled on the node although the location constraints let the resource run there.
+    /// Whether probes are disabled on the node although the location constraints let the resource run there. The resource
+    /// could then run there unnoticed.
     boolean isBlindSpot(Primitive resource, Node node) {
         if (isProbed(resource, node)) return false;
         return !isExcluded(resource, node)

@@ -44,7 +44,7 @@ public final class Probes {
     private final FencingRequests fencingRequests;
     private final Situation situation;
     private final Assignment assignment;
-    private final ProbeScope discovery;
+    private final ProbeScope scope;
     private final Set<Clone> probedClones = new LinkedHashSet<>();
     private final Map<Clone, List<Node>> excludedNodes = new LinkedHashMap<>();
 
@@ -53,7 +53,7 @@ public final class Probes {
         this.fencingRequests = planning.fencingRequests();
         this.situation = planning.situation();
         this.assignment = planning.assignment();
-        this.discovery = new ProbeScope(situation, assignment);
+        this.scope = new ProbeScope(situation, assignment);
     }
 
     public static void plan(Planning planning) {
@@ -67,7 +67,7 @@ public final class Probes {
         for (Node node : situation.inventory().nodes()) {
             NodeCondition condition = assignment.of(node);
             if (!condition.online() || condition.unclean()) continue;
-            if (!discovery.allowsProbes(node)) continue;
+            if (!scope.allowsProbes(node)) continue;
             for (Resource resource : assignment.topLevel()) probeIfUnknown(resource, node);
         }
     }
@@ -87,7 +87,7 @@ public final class Probes {
                 }
                 if (state instanceof MigrationState.Stray) return;
                 for (Node node : arrivals.withoutHistory(primitive))
-                    if (discovery.isBlindSpot(primitive, node)) probe(primitive, node);
+                    if (scope.isBlindSpot(primitive, node)) probe(primitive, node);
                 for (Node node : arrivals.nodesToProbe(primitive))
                     probeAfter(arrivals.hostsWithoutHistory(primitive), primitive, node);
             });
@@ -155,6 +155,8 @@ public final class Probes {
         return any;
     }
 
+    /// Plans a probe, and returns true, unless one of Pacemaker's exceptions applies: the resource can't run on this kind
+    /// of node, runs inside a launcher, is removed, is known there already, or its discovery excludes the node.
     private boolean probePrimitive(Primitive resource, Node node) {
         if (node.isPacemakerRemote() && resource.isFenceDevice()) return false;
         if (node.isGuest() && resource.containsGuestNode()) return false;
@@ -162,14 +164,15 @@ public final class Probes {
         if (resource.launcher().isPresent() && !resource.isConnection()) return false;
         if (resource.isRemoved()) return false;
         if (situation.of(resource).knownOn().contains(node)) return false;
-        if (discovery.isExcluded(resource, node)) return false;
-        if (node.isGuest() && waitsForGuest(resource, node)) return false;
+        if (scope.isExcluded(resource, node)) return false;
+        if (node.isGuest() && deferForGuest(resource, node)) return false;
         probe(resource, node);
         return true;
     }
 
-    /// Whether the guest node can't be probed now, because it is down or about to stop or move.
-    private boolean waitsForGuest(Primitive resource, Node node) {
+    /// Returns true if the guest node can't be probed now, because it is down or about to stop or move. The resource's
+    /// start is then ordered after the pending probe or the stop of the guest's VM instead.
+    private boolean deferForGuest(Primitive resource, Node node) {
         var launcher = node.launcher().orElse(null);
         if (launcher == null) return false;
         var vm = situation.of(launcher);
@@ -204,20 +207,25 @@ public final class Probes {
         return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES);
     }
 
+    /// Plans one probe with its expected result, and makes the starts and reloads of the resource, or of its clone, wait
+    /// for it.
     private Action probe(Primitive resource, Node node) {
         Action probe = draft.obtain(resource, Task.MONITOR, node, Necessity.REQUIRED);
         probe.require(); // probes are allowed even for unmanaged resources
         fencingRequests.unfenceBefore(probe, Necessity.REQUIRED);
         boolean active = situation.of(resource).active().contains(node);
-        // An unexpected result would replace the failed migrate_from, the only record that survives
-        // a rewrite of the history.
+        // The expected exit code is 7 for "not running", 8 for "promoted", and otherwise 0. An
+        // agent that can't see its guest is expected to answer 7: an unexpected result would
+        // replace the failed migrate_from, the only record that survives a rewrite of the history.
         if (!active || situation.of(resource).migration().isOutOfSight())
             probe.setMeta("op_target_rc", "7");
         else if (assignment.currentRole(resource) == Role.PROMOTED)
             probe.setMeta("op_target_rc", "8");
+        // The probe carries the count of failed migrations to the next plan, in its step number.
         int failures = situation.of(resource).migrations().failures(node);
         if (failures > 0) probe.setMeta(MigrationMeta.FAILURES, Integer.toString(failures));
         Resource waiting = resource.top() instanceof Clone clone ? clone : resource;
+        // Without the probe's result, a resource that seems stopped must not start.
         if (!probe.isRunnable() && !situation.of(waiting).isActive()) {
             draft.order(side(probe), side(waiting, Task.START), OrderFlag.PLAIN, OrderFlag.GATE);
         } else {

@@ -43,13 +43,15 @@ final class UnseenArrivals {
                         && assignment.node(resource).isPresent();
         if (!isConcerned) return List.of();
         List<OperationHistory> known = situation.histories(resource);
-        long newestProbe =
+        // A node's result is stale if the VM may have arrived after it. If the VM seems stopped and
+        // some host has no history at all, all results are stale.
+        long staleBefore =
                 seemsFailed(resource) || hostsWithoutHistory(resource).isEmpty()
                         ? latestResultTime(resource, known)
                         : Long.MAX_VALUE;
         return known.stream()
                 .filter(history ->
-                        lastChange(history) < newestProbe || mayBeStarting(resource, history))
+                        lastChange(history) < staleBefore || mayBeStarting(resource, history))
                 .map(OperationHistory::node)
                 .filter(node -> !node.isGuest() && !situation.of(resource).active().contains(node))
                 .filter(this::canBeProbed)
@@ -60,6 +62,7 @@ final class UnseenArrivals {
         return seemsStopped(resource) && HiddenOperation.isPossible(history.entries());
     }
 
+    /// Whether these rules apply: the policy is `continuity`, and the resource can migrate and is no anonymous instance.
     private boolean isVm(Primitive resource) {
         return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && resource.isMigratable()
@@ -94,6 +97,7 @@ final class UnseenArrivals {
         return hostsWithoutHistory(resource);
     }
 
+    /// Returns the clean cluster nodes that have no history of the resource.
     List<Node> hostsWithoutHistory(Primitive resource) {
         var known = situation.histories(resource).stream().map(OperationHistory::node).toList();
         return situation.inventory().nodes().stream()

@@ -46,7 +46,9 @@ public final class MonitorRetries {
                             failure.resource(), Task.MONITOR, wanted.interval(), failure.node());
             monitor.setMeta(MonitorRetry.META, Integer.toString(wanted.note().code()));
             monitor.setMeta("op_target_rc", Integer.toString(wanted.expectedExitCode()));
-            // While the failure is in the history, only a later success refutes it.
+            // While the failure is in the history, only a later success refutes it. So a monitor
+            // returns to its `interval-origin` only afterwards. Until then it runs at once, or
+            // after the pause if it repeats the failed check.
             boolean isOver =
                     !failure.isOpen() && (clearing.isPresent() || failure.failures().isEmpty());
             if (!isOver || !monitor.meta().containsKey("interval-origin")) {
@@ -55,7 +57,8 @@ public final class MonitorRetries {
                 // After an unexpected result the monitor would stay recorded as pending.
                 monitor.setMeta("record-pending", "false");
             }
-            // This only keeps the controller from counting the same failure again.
+            // This keeps the controller from counting the same failure again. The scheduler still
+            // acts on the result.
             if (failure.isOpen()) monitor.setMeta("on-fail", "ignore");
             // Clear first: if a new failure is cleared by accident, the monitor reports it again.
             clearing.ifPresent(it -> draft.relate(it, monitor, OrderFlag.PLAIN));

@@ -74,6 +74,8 @@ public final class RecurringMonitors {
                 && activity.active().equals(assignment.node(resource).stream().toList());
     }
 
+    /// Obtains the start that the monitors follow, which is optional if the resource keeps running. Empty if the resource
+    /// will not run, or its node is in maintenance.
     private Optional<Action> startOf(Primitive resource) {
         Optional<Node> node = assignment.node(resource);
         if (node.isEmpty() || assignment.of(node.get()).maintenance()) return Optional.empty();
@@ -121,11 +123,14 @@ public final class RecurringMonitors {
         return role.isEmpty() || Role.parse(role.get()) != Role.UNKNOWN;
     }
 
+    /// Starts the operation on the resource's node if it is meant for the next role, and otherwise cancels it there. An
+    /// operation without a role is meant for all roles but the promoted one.
     private void whileActive(
             Primitive resource, OperationDefinition operation, Role role, Action start) {
         Node node = assignment.node(resource).orElseThrow();
         Role nextRole = nextRole(resource);
-        var existing = known(resource, operation, node);
+        var existing = existingAction(resource, operation, node);
+        // An operation that is already active keeps running, unless the resource restarts.
         boolean exists =
                 start.isOptional() && existing.isPresent() && !existing.get().isRescheduled();
         boolean matches = role == Role.UNKNOWN ? nextRole != Role.PROMOTED : nextRole == role;
@@ -152,7 +157,7 @@ public final class RecurringMonitors {
                     side(resource, Task.DEMOTE), side(monitor), OrderFlag.PLAIN, OrderFlag.GATE);
     }
 
-    private Optional<Action> known(Primitive resource, OperationDefinition operation, Node node) {
+    private Optional<Action> existingAction(Primitive resource, OperationDefinition operation, Node node) {
         var known = draft.actionsOn(resource, operation.task(), operation.interval(), node);
         return known.isEmpty() ? Optional.empty() : Optional.of(known.getFirst());
     }
@@ -169,6 +174,7 @@ public final class RecurringMonitors {
                         .allMatch(HistoryEntry::isLastFailure);
     }
 
+    /// Cancels the operation before the role changes, because it would report the new role as a failure.
     private void cancelForRole(
             Primitive resource, OperationDefinition operation, Node node, Role nextRole) {
         Action cancel = draft.cancel(resource, operation.task(), operation.interval(), node);
@@ -182,14 +188,15 @@ public final class RecurringMonitors {
             draft.order(side(cancel), side(resource, Task.DEMOTE), OrderFlag.GATE);
     }
 
-    /// Monitors that the resource stays stopped on nodes where it should not run.
+    /// Plans an operation with `role=Stopped`, which checks that the resource stays stopped. It runs on all nodes but the
+    /// assigned one. As in Pacemaker, anonymous clone instances have none.
     private void whileStopped(Primitive resource, OperationDefinition operation) {
         if (!resource.isUnique()) return;
         Interval interval = operation.interval();
         Optional<Node> assigned = assignment.node(resource);
         Role nextRole = nextRole(resource);
         for (Node node : situation.inventory().nodes()) {
-            var existing = known(resource, operation, node);
+            var existing = existingAction(resource, operation, node);
             if (assigned.filter(node::equals).isPresent()) {
                 if (existing.isEmpty()) continue;
                 Action cancel = draft.cancel(resource, operation.task(), interval, node);

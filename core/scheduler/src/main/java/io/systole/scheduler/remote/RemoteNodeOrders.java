@@ -21,7 +21,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Orders actions on remote and guest nodes relative to the connections to these nodes.
+/// Orders actions on remote and guest nodes relative to the connections to these nodes. An action needs the connection, so
+/// it comes after the connection's start, or before its stop. If the connection can't be had, the node's fencing is
+/// requested.
+///
+/// The flag `CLUSTER_MADE` is needed because any other order between a guest node and its own VM is dropped.
 public final class RemoteNodeOrders {
     private final PlanDraft draft;
     private final Situation situation;
@@ -77,6 +81,7 @@ public final class RemoteNodeOrders {
         Node node = action.node().get();
         if (node.connection().isEmpty()) return;
         Primitive connection = node.connection().get();
+        // A resource that moves to this node is stopped elsewhere only after the node is connected.
         if (action.is(Task.START)) {
             for (Action stop : draft.all(resource, Task.STOP)) {
                 if (!stop.isOn(node))
@@ -101,6 +106,7 @@ public final class RemoteNodeOrders {
                 afterConnection(action, connection);
             }
             case Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM -> {
+                // The recovery of the guest's VM ends everything inside it.
                 if (launcherFailed) return;
                 if (isClosed(connection)) onDisconnectedGuest(action, connection);
                 else draft.order(side(action), side(connection, Task.STOP), OrderFlag.CLUSTER_MADE);
@@ -128,6 +134,7 @@ public final class RemoteNodeOrders {
                 && !situation.of(connection).isActive();
     }
 
+    /// Orders the action after the connection is opened again or, if it won't be, requests the guest's fencing.
     private void onDisconnectedGuest(Action action, Primitive connection) {
         boolean isOpenedAgain =
                 assignment.node(connection).isPresent()
@@ -148,7 +155,7 @@ public final class RemoteNodeOrders {
                 else afterConnection(action, connection);
             }
             case Task.STOP, Task.MIGRATE_TO, Task.MIGRATE_FROM ->
-                    leaving(action, node, connection, state);
+                    orderDeparture(action, node, connection, state);
             case Task.DEMOTE -> {
                 if (state == RemoteState.RECONNECTING || state == RemoteState.UNKNOWN)
                     afterConnection(action, connection);
@@ -156,12 +163,14 @@ public final class RemoteNodeOrders {
             default -> {
                 if (action.isRecurring() && !action.is(Task.CANCEL))
                     afterConnection(action, connection, OrderFlag.PULLS_THEN);
-                else other(action, node, connection, state);
+                else orderOtherAction(action, node, connection, state);
             }
         }
     }
 
-    private void leaving(Action action, Node node, Primitive connection, RemoteState state) {
+    /// Orders a stop or migration: before the connection ends if that still works, otherwise after it has been opened
+    /// again.
+    private void orderDeparture(Action action, Node node, Primitive connection, RemoteState state) {
         switch (state) {
             case ALIVE, STOPPED -> leavingBeforeConnectionEnds(action, connection);
             case RECONNECTING -> afterConnection(action, connection);
@@ -177,7 +186,9 @@ public final class RemoteNodeOrders {
         }
     }
 
-    private void other(Action action, Node node, Primitive connection, RemoteState state) {
+    /// Orders a probe, a cancellation or a similar action. If a probe is impossible, only fencing makes the node's state
+    /// known.
+    private void orderOtherAction(Action action, Node node, Primitive connection, RemoteState state) {
         if (state == RemoteState.FAILED && action.is(Task.MONITOR)) {
             requestFencing(node, FencingReason.OfNode.UNKNOWN_BEHIND_FAILED_CONNECTION);
         }

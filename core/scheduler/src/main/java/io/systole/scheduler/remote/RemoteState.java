@@ -34,6 +34,8 @@ enum RemoteState {
         if (isStopping) {
             if (hostUnclean) return FAILED;
             if (!activity.failed()) return STOPPED;
+            // The node is fenced already, and the connection is tried again after
+            // `reconnect_interval`.
             boolean willReconnect =
                     connection.options().reconnectInterval().isPresent()
                             && assignment.of(node).contact().fenced()
@@ -42,6 +44,7 @@ enum RemoteState {
         }
         if (!activity.isActive()) return UNKNOWN;
         if (hostUnclean || host.filter(it -> !it.online()).isPresent()) return RECONNECTING;
+        // The connection itself is migrating.
         if (activity.active().size() > 1 && activity.halfDone().isPresent()) return RECONNECTING;
         return ALIVE;
     }
