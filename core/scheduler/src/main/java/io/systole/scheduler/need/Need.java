@@ -20,7 +20,7 @@ public record Need(
         COLOCATION
     }
 
-    /// Whether a boot of the needed resource restarts the dependant.
+    /// Whether the dependant must restart when the needed resource *boots*, that is, starts after having been down.
     public boolean restartsAfterBoot() {
         return kind == Kind.ORDERING && !promoted && !whenPromoted && !(resource instanceof Bundle);
     }
@@ -31,6 +31,7 @@ public record Need(
         return resource.primitives().stream().filter(it -> !situation.of(it).isActive()).toList();
     }
 
+    /// Whether `part` is the needed resource, or one of its members or instances.
     public boolean includes(Resource part) {
         return resource.includes(part);
     }

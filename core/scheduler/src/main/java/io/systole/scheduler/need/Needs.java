@@ -24,9 +24,10 @@ import java.util.stream.Stream;
 /// and its place in a group. `on-move=keep` removes a need, unless it is a colocation with a clone.
 public final class Needs {
     private final Constraints constraints;
+    /// The orderings between two starts or promotions, by the resource that comes second.
     private final Map<Resource, List<Ordering.Pair>> byThen = new HashMap<>();
-    private final List<Ordering.AtLeast> minima = new ArrayList<>();
-    private final Map<Primitive, List<Need>> known = new HashMap<>();
+    private final List<Ordering.AtLeast> minimumOrderings = new ArrayList<>();
+    private final Map<Primitive, List<Need>> cache = new HashMap<>();
 
     public Needs(Constraints constraints) {
         this.constraints = constraints;
@@ -37,13 +38,13 @@ public final class Needs {
                 byThen.computeIfAbsent(pair.then().resource(), _ -> new ArrayList<>()).add(pair);
             else if (ordering instanceof Ordering.AtLeast some
                     && some.force() == Ordering.Force.MANDATORY
-                    && some.firsts().stream().allMatch(Event::comesUp)) minima.add(some);
+                    && some.firsts().stream().allMatch(Event::comesUp)) minimumOrderings.add(some);
     }
 
     /// Returns the orderings by which the resource needs a minimum number of several others, on any nodes.
-    public List<Ordering.AtLeast> minimumOrderingsOf(Primitive user) {
-        var parts = user.lineage();
-        return minima.stream()
+    public List<Ordering.AtLeast> minimumOrderingsOf(Primitive dependant) {
+        var parts = dependant.lineage();
+        return minimumOrderings.stream()
                 .filter(order ->
                         order.thens().stream()
                                 .anyMatch(then ->
@@ -54,13 +55,13 @@ public final class Needs {
                 .toList();
     }
 
-    public List<Need> of(Primitive user) {
-        return known.computeIfAbsent(user, this::find);
+    public List<Need> of(Primitive dependant) {
+        return cache.computeIfAbsent(dependant, this::find);
     }
 
-    private List<Need> find(Primitive user) {
+    private List<Need> find(Primitive dependant) {
         var needs = new LinkedHashSet<Need>();
-        for (Resource part : user.lineage()) {
+        for (Resource part : dependant.lineage()) {
             for (var order : byThen.getOrDefault(part, List.of()))
                 if (order.force() == Ordering.Force.MANDATORY
                         && !canDoWithout(order.constraintId(), part))
@@ -72,7 +73,7 @@ public final class Needs {
                                     promotes(order.first()),
                                     promotes(order.then())));
             for (Colocation rule : constraints.thisWith(part))
-                if (isNeed(rule, user))
+                if (isNeed(rule, dependant))
                     needs.add(
                             new Need(
                                     rule.primary(),
@@ -81,28 +82,31 @@ public final class Needs {
                                     rule.primaryRole() == Role.PROMOTED,
                                     rule.dependentRole() == Role.PROMOTED));
         }
-        for (Primitive member : earlierMembers(user))
+        for (Primitive member : earlierMembers(dependant))
             needs.add(
                     new Need(
                             member,
                             Need.Kind.ORDERING,
-                            user.parent().orElseThrow().baseId(),
+                            dependant.parent().orElseThrow().baseId(),
                             false,
                             false));
         return List.copyOf(needs);
     }
 
-    private boolean isNeed(Colocation rule, Primitive user) {
+    /// Whether the colocation forces the dependant onto the very node of the primary. A primary that starts after the
+    /// dependant is no need, because the dependant comes up without it.
+    private boolean isNeed(Colocation rule, Primitive dependant) {
         return rule.explicit()
                 && rule.score().isInfinity()
                 && rule.attribute().equals("#uname")
                 && rule.dependentRole() != Role.UNPROMOTED
                 && rule.primaryRole() != Role.UNPROMOTED
-                && user.lineage().contains(rule.dependent())
+                && dependant.lineage().contains(rule.dependent())
                 && (rule.primary() instanceof Clone || !canDoWithout(rule))
-                && !startsAfter(rule.primary(), user.lineage(), new HashSet<>());
+                && !startsAfter(rule.primary(), dependant.lineage(), new HashSet<>());
     }
 
+    /// Whether `on-move=keep` applies to the colocation, or to an ordering between the same two resources.
     private boolean canDoWithout(Colocation rule) {
         return canDoWithout(rule.id(), rule.dependent())
                 || byThen.getOrDefault(rule.dependent(), List.of()).stream()
@@ -111,11 +115,11 @@ public final class Needs {
                                         && canDoWithout(order.constraintId(), rule.dependent()));
     }
 
-    private boolean canDoWithout(String constraint, Resource user) {
-        return constraints.onMove(constraint, user) == OnMove.KEEP;
+    private boolean canDoWithout(String constraint, Resource dependant) {
+        return constraints.onMove(constraint, dependant) == OnMove.KEEP;
     }
 
-    /// Whether the resource is one of `earlier`, or is ordered after one, even indirectly. If so, `earlier` can't need it.
+    /// Whether the resource is one of `earlier`, or is ordered after one of them, even indirectly.
     private boolean startsAfter(Resource resource, List<Resource> earlier, Set<Resource> seen) {
         if (earlier.contains(resource)) return true;
         if (!seen.add(resource)) return false;

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/// Finds the resources that must not boot in this transition. If web is ordered after db and still runs while db is down, web is
-/// stopped before db boots. The boot of db is postponed in two cases:
+/// Finds the resources that must not *boot* (start after having been down) in this transition. If web is ordered
+/// after db and still runs while db is down, web is stopped before db boots. The boot is postponed in two cases:
 ///
 /// - web can't be stopped yet, because it migrates, or probes must still show where it runs. Such states end by themselves. If
 ///   only an operator can end web's state, db does not wait.
@@ -30,32 +30,35 @@ public final class PostponedBoots {
             Predicate<Primitive> isProbed,
             BiPredicate<Primitive, Node> isStopped) {
         var postponed = new HashSet<Primitive>();
-        var unsettled = new ArrayDeque<Primitive>();
+        var notStoppable = new ArrayDeque<Primitive>();
         for (Resource resource : situation.inventory().all()) {
-            if (!(resource instanceof Primitive user) || !situation.of(user).isActive()) continue;
-            if (isUnsettled(situation.of(user))) unsettled.add(user);
-            if (!user.isMigratable() || situation.of(user).failed()) continue;
-            for (Need need : needs.of(user))
+            if (!(resource instanceof Primitive dependant) || !situation.of(dependant).isActive()) continue;
+            if (cannotBeStoppedYet(situation.of(dependant))) notStoppable.add(dependant);
+            if (!dependant.isMigratable() || situation.of(dependant).failed()) continue;
+            for (Need need : needs.of(dependant))
                 if (need.restartsAfterBoot()
                         && need.down(situation).stream().anyMatch(isProbed)
-                        && !isStopped.test(user, situation.currentNode(user).orElseThrow()))
+                        && !isStopped.test(dependant, situation.currentNode(dependant).orElseThrow()))
                     postponed.addAll(need.down(situation));
         }
-        var seen = new HashSet<>(unsettled);
-        while (!unsettled.isEmpty())
-            for (Need need : needs.of(unsettled.poll())) {
+        // A running dependency of such a resource can't be stopped yet either, so the boots of its
+        // own dependencies wait, too.
+        var seen = new HashSet<>(notStoppable);
+        while (!notStoppable.isEmpty())
+            for (Need need : needs.of(notStoppable.poll())) {
                 if (!need.restartsAfterBoot()) continue;
                 postponed.addAll(
                         need.resource() instanceof Clone
                                 ? need.down(situation)
                                 : need.resource().primitives());
                 for (Primitive part : need.resource().primitives())
-                    if (situation.of(part).isActive() && seen.add(part)) unsettled.add(part);
+                    if (situation.of(part).isActive() && seen.add(part)) notStoppable.add(part);
             }
         return postponed;
     }
 
-    private static boolean isUnsettled(ResourceActivity activity) {
+    /// Whether the resource is migrating, or is in a doubt that probes can resolve without an operator.
+    private static boolean cannotBeStoppedYet(ResourceActivity activity) {
         MigrationState state = activity.migration();
         return activity.managed()
                 && !activity.failed()

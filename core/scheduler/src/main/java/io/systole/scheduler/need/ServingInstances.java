@@ -43,7 +43,7 @@ public final class ServingInstances {
         ALL
     }
 
-    /// The instances of a clone by node.
+    /// The instances of a clone by node, before the transition (`now`) and after it (`then`).
     private record Instances(Map<Node, List<Primitive>> now, Map<Node, List<Primitive>> then) {}
 
     private final Situation situation;
@@ -78,17 +78,19 @@ public final class ServingInstances {
         return activity.active().equals(List.of(node)) && !activity.failed();
     }
 
+    /// Returns which instances of the supplier the dependant uses on its assigned node.
     public ServedBy servedBy(Event supplier, Primitive dependant) {
         var to = assignment.node(dependant);
         if (to.isEmpty()) return ServedBy.NOTHING;
-        var beside = afterTransition(supplier.resource(), supplier.task(), to.get());
+        var local = afterTransition(supplier.resource(), supplier.task(), to.get());
+        // The instance of a cloned group may be only partly up on the node.
         boolean lacksMember =
                 supplier.resource() instanceof Clone clone
                         && clone.children().stream()
-                                .anyMatch(it -> beside.size() < it.children().size());
-        if (!beside.isEmpty() && !lacksMember) return ServedBy.SAME_NODE;
+                                .anyMatch(it -> local.size() < it.children().size());
+        if (!local.isEmpty() && !lacksMember) return ServedBy.SAME_NODE;
         if (!staysUp(supplier.resource(), supplier.task())) return ServedBy.ALL;
-        return beside.isEmpty() ? ServedBy.OTHER_NODES : ServedBy.SAME_NODE;
+        return local.isEmpty() ? ServedBy.OTHER_NODES : ServedBy.SAME_NODE;
     }
 
     /// The instances in use on these nodes now.
@@ -137,6 +139,7 @@ public final class ServingInstances {
                 ordering.firsts().stream().filter(it -> staysUp(it.resource(), it.task())).count();
     }
 
+    /// Whether the primitive runs now, and is promoted if `task` is a promotion or demotion.
     public boolean isUp(Primitive primitive, TaskName task) {
         return situation.of(primitive).isActive()
                 && (!needsPromotion(task) || assignment.currentRole(primitive) == Role.PROMOTED);

@@ -118,15 +118,16 @@ public final class ArrivalConflicts {
         return false;
     }
 
+    /// Whether a colocation of −INFINITY, regardless of roles, forbids the two resources to share a node.
     private boolean mustNotMeet(Primitive one, Primitive other) {
         for (Colocation colocation : constraints.colocations(one)) {
-            boolean about =
+            boolean forbidsMeeting =
                     colocation.score().isMinusInfinity()
                             && colocation.dependentRole() == Role.UNKNOWN
                             && colocation.primaryRole() == Role.UNKNOWN
                             && (colocation.primary().includes(other)
                                     || colocation.dependent().includes(other));
-            if (about) return true;
+            if (forbidsMeeting) return true;
         }
         return false;
     }

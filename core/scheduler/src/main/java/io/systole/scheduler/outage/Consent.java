@@ -37,6 +37,7 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
                         .anyMatch(node -> situation.of(node).shuttingDown());
     }
 
+    /// Whether `on-drain`, or its default, allows a stop. The default does so for resources that can't migrate.
     private static boolean mayBeStopped(Primitive resource) {
         return switch (resource.onDrain()) {
             case RELOCATE, STOP -> true;
@@ -44,7 +45,8 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         };
     }
 
-    /// Whether the resource would be stopped with no node to go to, while a dependency that can migrate keeps running.
+    /// Whether the resource would be stopped and not moved, while a dependency that can migrate keeps running. The default
+    /// of `on-drain` is no consent to that; only an explicit setting is.
     private boolean staysDownWhileDependencyRuns(Primitive resource, Cause cause) {
         boolean goesNowhere =
                 cause.kind() == InterruptionCause.REARRANGED
@@ -57,12 +59,12 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
 
     /// Whether there is consent to interrupt the resource because of its dependency, the next link in the cause's chain.
     private boolean mayStopForDependency(Primitive resource, Cause cause) {
-        Primitive next = cause.chain().get(1);
-        boolean isSet =
+        Primitive dependency = cause.chain().get(1);
+        boolean isAllowedExplicitly =
                 (resource.meta("on-drain").isPresent() && mayBeStopped(resource))
-                        || constraintIndex.onMove(next, resource) == OnMove.RESTART;
-        if (isSet) return true;
-        return mayBeStopped(resource) && !isMigratableAndStaysUp(next);
+                        || constraintIndex.onMove(dependency, resource) == OnMove.RESTART;
+        if (isAllowedExplicitly) return true;
+        return mayBeStopped(resource) && !isMigratableAndStaysUp(dependency);
     }
 
     private boolean isMigratableAndStaysUp(Primitive resource) {

@@ -34,9 +34,13 @@ final class DirectCauses {
     private final ActionPlan plan;
     private final PlanEffects effects;
 
+    /// The resources that a lost ticket bans from all nodes.
     private final Set<Resource> banned = new HashSet<>();
+    /// The resources that are banned from a usable node, because a cheaper plan gives their place to another resource.
     private final Set<Resource> displaced = new HashSet<>();
+    /// The resources whose changed definition calls for a restart or stop. That is the cause only if they keep their node.
     private final Set<Resource> changed = new HashSet<>();
+    /// The resources with a new agent, or with parameters that name another guest. That is the cause even if they move.
     private final Set<Resource> replaced = new HashSet<>();
 
     DirectCauses(PlanEffects effects, Drift drift, ConstraintIndex constraintIndex) {
@@ -100,12 +104,15 @@ final class DirectCauses {
     }
 
     /// Returns the cause in the resource itself, if there is one: a failure, or a request.
+    /// If several apply, the first one tested here is reported.
     Optional<InterruptionCause> of(Primitive resource) {
         var activity = situation.of(resource);
         if (activity.isActive() && isLost(resource))
             return Optional.of(InterruptionCause.HOST_LOST);
         if (activity.failed()) return Optional.of(InterruptionCause.FAILED);
-        boolean twice =
+        // The second node of an unfinished or unresolved migration doesn't count, nor does a
+        // leftover.
+        boolean isActiveTwice =
                 activity.active().stream()
                                         .filter(it ->
                                                 !activity.migrations().leftovers().contains(it))
@@ -113,7 +120,7 @@ final class DirectCauses {
                                 > 1
                         && activity.halfDone().isEmpty()
                         && !activity.isLocationUncertain();
-        if (twice) return Optional.of(InterruptionCause.ACTIVE_TWICE);
+        if (isActiveTwice) return Optional.of(InterruptionCause.ACTIVE_TWICE);
         if (resource.isRemoved()) return Optional.of(InterruptionCause.REMOVED);
         if (resource.targetRole() == Role.STOPPED) return Optional.of(InterruptionCause.DISABLED);
         if (situation.inventory().options().stopAll())
@@ -132,6 +139,7 @@ final class DirectCauses {
                 : Optional.empty();
     }
 
+    /// Whether all nodes of the resource are unreachable or are fenced, and the resource does not migrate away before.
     private boolean isLost(Primitive resource) {
         if (effects.live(resource).isPresent()) return false;
         for (Node node : situation.of(resource).active()) {
@@ -161,6 +169,7 @@ final class DirectCauses {
         return (stays && changed.contains(resource)) || replaced.contains(resource);
     }
 
+    /// Whether a change of the resource's definition calls for a restart or a stop.
     boolean isRedefined(Primitive resource) {
         return changed.contains(resource) || replaced.contains(resource);
     }

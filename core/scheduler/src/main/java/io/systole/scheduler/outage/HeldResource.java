@@ -14,6 +14,7 @@ public record HeldResource(
         this(resource, node, because, because, false);
     }
 
+    /// Returns a copy with another `kind`.
     public HeldResource ofKind(String other) {
         return new HeldResource(resource, node, because, other, awaitsJob);
     }

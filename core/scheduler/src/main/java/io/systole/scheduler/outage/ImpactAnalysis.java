@@ -34,8 +34,9 @@ public final class ImpactAnalysis {
     private final PlanEffects effects;
     private final List<Interruption> interruptions = new ArrayList<>();
     private final ConstraintIndex constraintIndex;
-    private final DirectCauses own;
+    private final DirectCauses directCauses;
     private final OutageCauses possibleCauses;
+    /// The clone instances whose stop on a drained node is not reported as an outage.
     private final Set<Primitive> leaving;
     private final Assignment assignment;
     private final ActionPlan plan;
@@ -50,8 +51,8 @@ public final class ImpactAnalysis {
         this.situation = situation;
         this.effects = new PlanEffects(situation, assignment, plan);
         this.constraintIndex = new ConstraintIndex(situation.inventory(), constraints);
-        this.own = new DirectCauses(effects, drift, constraintIndex);
-        this.possibleCauses = new OutageCauses(effects, constraintIndex, own);
+        this.directCauses = new DirectCauses(effects, drift, constraintIndex);
+        this.possibleCauses = new OutageCauses(effects, constraintIndex, directCauses);
         var consent = new Consent(constraintIndex, effects, situation);
         this.assignment = assignment;
         this.plan = plan;
@@ -106,7 +107,7 @@ public final class ImpactAnalysis {
                 cause.isOwn() ? cause.kind() : InterruptionCause.DEPENDENCY,
                 interruption.justification(),
                 because.apply(resource),
-                rules(interruption),
+                responsibleConstraints(interruption),
                 successor(resource));
     }
 
@@ -123,7 +124,9 @@ public final class ImpactAnalysis {
                 .findFirst();
     }
 
-    private List<String> rules(Interruption interruption) {
+    /// Returns the ids of the constraints behind the interruption: the bans from the resource's node or, if the cause lies
+    /// in another resource, the constraints along the chain that leads there.
+    private List<String> responsibleConstraints(Interruption interruption) {
         if (interruption.cause().isOwn())
             return constraintIndex.bans(interruption.resource(), interruption.from());
         var ids = new LinkedHashSet<String>();
@@ -184,7 +187,7 @@ public final class ImpactAnalysis {
 
     /// Returns the resources that displace this one from its node.
     public List<Primitive> displacing(Primitive resource) {
-        return own.displacing(resource);
+        return directCauses.displacing(resource);
     }
 
     /// Whether the resource loses its place to another, or is stopped because a dependency does.
@@ -195,16 +198,19 @@ public final class ImpactAnalysis {
                                 && it.cause().kind() == InterruptionCause.DISPLACED);
     }
 
+    /// Whether a change of the resource's definition calls for a restart or a stop.
     public boolean isRedefined(Primitive resource) {
-        return own.isRedefined(resource);
+        return directCauses.isRedefined(resource);
     }
 
     /// Whether a failure or a request stops the resource, and not a drain or another resource.
     public boolean hasOwnCause(Primitive resource) {
-        return own.of(resource).filter(it -> it != InterruptionCause.DRAIN_STOPS).isPresent();
+        return directCauses.of(resource).filter(it -> it != InterruptionCause.DRAIN_STOPS).isPresent();
     }
 
-    /// See [OutageCauses#possibleCauses].
+    /// Returns the resources that may be responsible for what happens to this one, the most likely first.
+    ///
+    /// @param widely whether to add the resource's dependencies, and the owners of impossible actions that it waits for
     public Stream<Primitive> possibleCauses(Primitive resource, boolean widely) {
         return possibleCauses.possibleCauses(resource, widely);
     }
@@ -228,6 +234,7 @@ public final class ImpactAnalysis {
     /// Returns the result for other modules, as names and text.
     ///
     /// @param because describes the causes of what happens to a resource
+    /// @param held describes the causes of a hold
     public ImpactReport impact(Function<Primitive, String> because, Function<Hold, String> held) {
         var impacts = new ArrayList<ResourceImpact>();
         for (Interruption it : interruptions) impacts.add(impactOf(it, because));

@@ -7,6 +7,7 @@ public enum InterruptionCause {
     HOST_LOST,
     FAILED,
     ACTIVE_TWICE,
+    /// The resource's start is still in progress.
     START_UNFINISHED,
     NO_QUORUM,
     /// A dependency is down and can't come up.
@@ -17,18 +18,23 @@ public enum InterruptionCause {
     TARGET_UNSERVED,
     /// A dependency can't come up, and the resource has been running without it.
     RUNS_WITHOUT,
+    /// It is unknown where or whether the resource runs.
     IN_DOUBT,
+    /// The resource has `target-role=Stopped`.
     DISABLED,
+    /// The cluster option `stop-all-resources` is set.
     STOP_ALL,
     REMOVED,
     TICKET_LOST,
     SHUTDOWN_LOCK,
+    /// The resource's node is drained, and it has `on-drain=stop`.
     DRAIN_STOPS,
     DEFINITION_CHANGED,
     /// The resource gives way to one whose loss would [cost][PlanCost] more, usually one of a higher `priority`.
     DISPLACED,
     /// The resource must leave its node, and can't migrate live.
     RELOCATED,
+    /// No node can take the resource.
     NO_PLACE,
     /// A dependency is interrupted.
     DEPENDENCY,

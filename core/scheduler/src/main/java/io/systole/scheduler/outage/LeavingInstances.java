@@ -24,6 +24,8 @@ record LeavingInstances(Situation situation, Assignment assignment, PlanEffects 
         Map<Primitive, Interruption> found = new LinkedHashMap<>();
         for (Interruption interruption : interruptions)
             if (leaves(interruption)) found.put(interruption.resource(), interruption);
+        // Each instance that drops out is an outage, so the instances that cause it drop out as
+        // well.
         while (found.keySet().removeAll(causingOtherInterruptions(found, interruptions))) {}
         return new LinkedHashSet<>(found.keySet());
     }
@@ -40,6 +42,7 @@ record LeavingInstances(Situation situation, Assignment assignment, PlanEffects 
 
     private boolean leaves(Interruption interruption) {
         Primitive resource = interruption.resource();
+        // For a resource inside a bundle, the host of its container counts.
         Node host =
                 interruption
                         .from()
@@ -57,6 +60,7 @@ record LeavingInstances(Situation situation, Assignment assignment, PlanEffects 
                 && isRedundant(resource);
     }
 
+    /// Whether another instance of the anonymous clone, or another replica of the bundle, keeps running.
     private boolean isRedundant(Primitive resource) {
         if (resource.top() instanceof Clone clone)
             return !clone.isUnique() && othersKeepRunning(resource, clone);

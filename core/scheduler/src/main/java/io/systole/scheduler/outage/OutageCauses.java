@@ -34,17 +34,17 @@ final class OutageCauses {
     private final ActionPlan plan;
     private final PlanEffects effects;
     private final ConstraintIndex index;
-    private final DirectCauses own;
+    private final DirectCauses directCauses;
     private final ServingInstances serving;
     private final Map<Primitive, Cause> traced = new HashMap<>();
 
-    OutageCauses(PlanEffects effects, ConstraintIndex index, DirectCauses own) {
+    OutageCauses(PlanEffects effects, ConstraintIndex index, DirectCauses directCauses) {
         this.situation = effects.situation;
         this.assignment = effects.assignment;
         this.plan = effects.plan;
         this.effects = effects;
         this.index = index;
-        this.own = own;
+        this.directCauses = directCauses;
         this.serving = new ServingInstances(situation, assignment);
     }
 
@@ -64,7 +64,7 @@ final class OutageCauses {
         found.addAll(namedInActionReasons(resource));
         if (widely) {
             var seen = new HashSet<PlannedAction>();
-            steps(resource)
+            roleActions(resource)
                     .flatMap(step -> ownersOfImpossibleInputs(step, resource, seen))
                     .forEach(found::add);
             found.addAll(index.dependencies(resource));
@@ -72,6 +72,10 @@ final class OutageCauses {
         return found.stream().distinct();
     }
 
+    /// Finds the cause of an interruption. A failure or a request is preferred to a cause that a hold could prevent.
+    ///
+    /// A failure of a dependency does not justify the interruption if the resource doesn't use that dependency. The cause
+    /// is then `RUNS_WITHOUT` or `TARGET_UNSERVED`, for which there is no consent.
     private Cause trace(Primitive resource) {
         var found = follow(resource, new ArrayList<>(), new HashSet<>());
         var cause =
@@ -79,7 +83,7 @@ final class OutageCauses {
                         .or(() -> inevitable(resource))
                         .or(() -> stoppedWithPrimary(List.of(resource), new HashSet<>()))
                         .or(() -> found)
-                        .orElseGet(() -> new Cause(own.fallback(resource), List.of(resource)));
+                        .orElseGet(() -> new Cause(directCauses.fallback(resource), List.of(resource)));
         if (cause.isOwn() || !cause.kind().isForced()) return cause;
         Primitive next = cause.chain().get(1);
         boolean needless =
@@ -104,7 +108,7 @@ final class OutageCauses {
             if (first.top() instanceof Clone
                     || effects.interruption(first).isEmpty()
                     || isOneOfEnough(resource, first)) continue;
-            var cause = own.of(first).map(kind -> new Cause(kind, List.of(resource, first)));
+            var cause = directCauses.of(first).map(kind -> new Cause(kind, List.of(resource, first)));
             if (cause.filter(found -> !mayBePrevented(found)).isPresent()) return cause;
         }
         return Optional.empty();
@@ -116,7 +120,7 @@ final class OutageCauses {
         Primitive last = chain.getLast();
         if (assignment.node(last).isPresent() || !seen.add(last)) return Optional.empty();
         var asked =
-                own.of(last)
+                directCauses.of(last)
                         .filter(it ->
                                 it == InterruptionCause.DISABLED
                                         || it == InterruptionCause.TICKET_LOST);
@@ -158,7 +162,7 @@ final class OutageCauses {
         for (Primitive other : used.instances()) {
             if (other == instance) continue;
             boolean lasts = effects.interruption(other).isEmpty();
-            boolean mayStay = !isUsed && isHealthy(other) && own.of(other).isEmpty();
+            boolean mayStay = !isUsed && isHealthy(other) && directCauses.of(other).isEmpty();
             if (used.isLocal() ? lasts || mayStay : lasts && isHealthy(other)) return true;
         }
         return false;
@@ -177,6 +181,7 @@ final class OutageCauses {
                         == ids.size();
     }
 
+    /// Whether the set has its minimum of members that are healthy and not interrupted.
     private boolean hasEnough(Ordering.AtLeast ordering) {
         return ordering.firsts().stream()
                         .filter(it ->
@@ -205,11 +210,17 @@ final class OutageCauses {
         return activity.isActive() && !activity.failed() && !activity.blocked();
     }
 
+    /// Searches depth first for the resource where the cause lies. It follows the resources named in the reasons of the
+    /// actions and, if the resource can't start, its dependencies that are down.
+    ///
+    /// @param chain the path from the interrupted resource so far; extended by this method
     private Optional<Cause> follow(Primitive resource, List<Primitive> chain, Set<Primitive> seen) {
         if (!seen.add(resource)) return Optional.empty();
         chain.add(resource);
-        var itself = own.of(resource).map(kind -> new Cause(kind, chain));
-        boolean couldLeave = own.couldLeave(resource);
+        var itself = directCauses.of(resource).map(kind -> new Cause(kind, chain));
+        // On an evacuated node, the loss of the host is the cause only if nothing else has
+        // prevented the live migration.
+        boolean couldLeave = directCauses.couldLeave(resource);
         if (itself.isPresent() && !couldLeave) return itself;
         var next = new ArrayList<>(namedInActionReasons(resource));
         if (!couldLeave && cantStart(resource))
@@ -222,9 +233,9 @@ final class OutageCauses {
             var found = follow(culprit, chain, seen);
             if (found.isPresent()) return found;
         }
-        if (couldLeave) return own.of(resource).map(kind -> new Cause(kind, chain));
+        if (couldLeave) return directCauses.of(resource).map(kind -> new Cause(kind, chain));
         if (chain.size() > 1 && isDown(resource))
-            return Optional.of(new Cause(own.fallback(resource), chain));
+            return Optional.of(new Cause(directCauses.fallback(resource), chain));
         if (chain.size() > 1 && !situation.of(resource).isActive() && !plan.probes(resource))
             return Optional.of(new Cause(InterruptionCause.DEPENDENCY_STARTS, chain));
         chain.removeLast();
@@ -253,7 +264,7 @@ final class OutageCauses {
     }
 
     private boolean cantStart(Primitive resource) {
-        return steps(resource).noneMatch(it -> it.is(Task.START) && plan.isRunnable(it));
+        return roleActions(resource).noneMatch(it -> it.is(Task.START) && plan.isRunnable(it));
     }
 
     // ---- From actions to primitives.
@@ -261,20 +272,24 @@ final class OutageCauses {
     /// Returns the primitives that the plan names as the reason for the resource's stop, start, demotion or promotion.
     private List<Primitive> namedInActionReasons(Primitive resource) {
         var seen = new HashSet<PlannedAction>();
-        var culprits = steps(resource).flatMap(step -> plan.culprit(step).stream());
+        var culprits = roleActions(resource).flatMap(step -> plan.culprit(step).stream());
         return culprits.flatMap(it -> primitivesBehind(it, seen)).toList();
     }
 
+    /// Returns the primitives that an action stands for: its own or, for a pseudo-action, those behind its reason,
+    /// followed by the parts of its collective or the primitives behind its inputs.
     private Stream<Primitive> primitivesBehind(PlannedAction action, Set<PlannedAction> seen) {
         if (!seen.add(action)) return Stream.empty();
         if (action.primitive().isPresent()) return action.primitive().stream();
         return Stream.concat(
                 plan.culprit(action).stream().flatMap(it -> primitivesBehind(it, seen)),
                 action.resource()
-                        .map(this::parts)
+                        .map(this::partsInterruptedFirst)
                         .orElseGet(() -> inputs(action).flatMap(it -> primitivesBehind(it, seen))));
     }
 
+    /// Follows the unrunnable actions that `action` waits for, and returns the first primitives other than `asking` on
+    /// each path.
     private Stream<Primitive> ownersOfImpossibleInputs(
             PlannedAction action, Primitive asking, Set<PlannedAction> seen) {
         if (plan.isRunnable(action) || !seen.add(action)) return Stream.empty();
@@ -283,15 +298,15 @@ final class OutageCauses {
         var whole = action.resource().filter(it -> !asking.lineage().contains(it)).stream();
         return Stream.concat(
                 inputs(action).flatMap(it -> ownersOfImpossibleInputs(it, asking, seen)),
-                whole.flatMap(this::parts));
+                whole.flatMap(this::partsInterruptedFirst));
     }
 
-    private Stream<PlannedAction> steps(Primitive resource) {
+    private Stream<PlannedAction> roleActions(Primitive resource) {
         var tasks = List.of(Task.STOP, Task.START, Task.DEMOTE, Task.PROMOTE);
         return plan.of(resource).stream().filter(it -> tasks.stream().anyMatch(it::is));
     }
 
-    private Stream<Primitive> parts(Resource collective) {
+    private Stream<Primitive> partsInterruptedFirst(Resource collective) {
         return collective.primitives().stream()
                 .sorted(Comparator.comparing(it -> effects.interruption(it).isEmpty()));
     }

@@ -54,7 +54,7 @@ public final class PlanCost {
     /// Sorted by weight, the greatest first.
     private final Loss[] losses;
 
-    private final Supplier<PlanFaults> faultCount;
+    private final Supplier<PlanFaults> faultCounter;
     private @Nullable PlanFaults faults;
 
     /// @param analysis the analysis of the actions that can begin
@@ -75,13 +75,15 @@ public final class PlanCost {
                                 countsAsVm(it) ? Harm.VM_STAYS_DOWN : Harm.SERVICE_STAYS_DOWN,
                                 analysis.assignment().node(it).isEmpty()));
         this.losses = found.stream().sorted(Loss.BY_WEIGHT.reversed()).toArray(Loss[]::new);
-        this.faultCount = faults;
+        this.faultCounter = faults;
     }
 
     private static boolean countsAsVm(Primitive resource) {
         return resource.isVm() || resource.isMigratable();
     }
 
+    /// Whether the interruption has another cause than a failure or loss of the resource itself. A failed resource counts
+    /// as a loss only if it stays down.
     private static boolean interruptsHealthyResource(Interruption interruption) {
         var cause = interruption.cause();
         return !cause.isOwn() || !cause.kind().isForced();
@@ -141,6 +143,7 @@ public final class PlanCost {
                 && analysis.chosen(resource).stream().noneMatch(it -> it.is(Task.START));
     }
 
+    /// Whether the resource may be down on purpose: it has `on-drain=stop`, and some node is in standby.
     private static boolean mayBeDownForDrain(Primitive resource, Situation situation) {
         return resource.onDrain() == OnDrain.STOP
                 && situation.inventory().nodes().stream()
@@ -156,7 +159,7 @@ public final class PlanCost {
     /// Whether this plan is better than the other. With equal losses, the plan with fewer faults costs less.
     public boolean isLowerThan(PlanCost other) {
         int byLosses = Arrays.compare(losses, other.losses, Loss.BY_WEIGHT);
-        // A drain can wait for a VM that is down.
+        // A drain may be delayed if fewer VMs stay down in return.
         boolean startsMore = Arrays.compare(vmsDown(), other.vmsDown(), Loss.BY_WEIGHT) < 0;
         return byLosses <= 0
                 && !faults().exceed(other.faults(), startsMore)
@@ -172,6 +175,7 @@ public final class PlanCost {
                         .exceed(other.faults(), true);
     }
 
+    /// Whether plan verification finds more violations in this plan than in the other.
     public boolean hasMoreViolationsThan(PlanCost other) {
         return faults().breaches() > other.faults().breaches();
     }
@@ -183,7 +187,7 @@ public final class PlanCost {
     }
 
     private PlanFaults faults() {
-        if (faults == null) faults = faultCount.get();
+        if (faults == null) faults = faultCounter.get();
         return faults;
     }
 }

@@ -19,6 +19,8 @@ import java.util.Set;
 
 /// Determines what the chosen actions of a plan do: which resources migrate live or are interrupted, and which nodes are fenced.
 final class PlanEffects {
+    /// The interruption of a resource, without its cause.
+    ///
     /// @param from the node it runs on
     /// @param to   the node on which it starts again, if any
     record Break(Node from, Optional<Node> to) {}
@@ -75,16 +77,16 @@ final class PlanEffects {
     Optional<Break> interruption(Primitive resource) {
         var activeNodes = activeNodes(resource);
         if (activeNodes.isEmpty() || live(resource).isPresent()) return Optional.empty();
-        var left = new LinkedHashSet<>(activeNodes);
-        left.removeAll(fenced);
+        var remainingNodes = new LinkedHashSet<>(activeNodes);
+        remainingNodes.removeAll(fenced);
         boolean startsAgain = false;
         for (PlannedAction action : of(resource)) {
-            if (action.is(Task.STOP)) action.node().ifPresent(left::remove);
+            if (action.is(Task.STOP)) action.node().ifPresent(remainingNodes::remove);
             if (action.is(Task.START) && !action.isPseudo()) startsAgain = true;
         }
-        boolean anyGone = left.size() < activeNodes.size();
+        boolean anyGone = remainingNodes.size() < activeNodes.size();
         boolean keepsRunning =
-                !left.isEmpty() && !startsAgain && !losesMigrationSource(resource, left);
+                !remainingNodes.isEmpty() && !startsAgain && !losesMigrationSource(resource, remainingNodes);
         if (!anyGone || keepsRunning) return Optional.empty();
         Node from = situation.currentNode(resource).orElse(activeNodes.iterator().next());
         return Optional.of(
@@ -92,11 +94,11 @@ final class PlanEffects {
     }
 
     /// Whether an unfinished migration loses its source while the resource does not run on the target yet.
-    private boolean losesMigrationSource(Primitive resource, Set<Node> left) {
+    private boolean losesMigrationSource(Primitive resource, Set<Node> remainingNodes) {
         return situation
                 .of(resource)
                 .halfDone()
-                .filter(move -> !left.contains(move.source()))
+                .filter(move -> !remainingNodes.contains(move.source()))
                 .isPresent();
     }
 
@@ -104,7 +106,8 @@ final class PlanEffects {
     private Set<Node> activeNodes(Primitive resource) {
         var activity = situation.of(resource);
         var activeNodes = new LinkedHashSet<>(activity.active());
-        // Under `pacemaker` the source of a failed migration counts as a leftover, too.
+        // Under `pacemaker` the source of a failed migration counts as a leftover, too. If a failed
+        // resource has only leftovers, they are kept, so that its stop is an interruption.
         if (!activity.failed() || !activity.migrations().leftovers().containsAll(activeNodes))
             activeNodes.removeAll(activity.migrations().leftovers());
         return activeNodes;

@@ -38,8 +38,8 @@ public record PlanFaults(
     public static PlanFaults of(ImpactAnalysis analysis, int breaches, int stuck) {
         return new PlanFaults(
                 breaches,
-                remaining(analysis, NodeCondition::shuttingDown),
-                remaining(analysis, NodeCondition::isDrained),
+                countStaying(analysis, NodeCondition::shuttingDown),
+                countStaying(analysis, NodeCondition::isDrained),
                 overfilled(analysis),
                 misplaced(analysis) + unfitArrivals(analysis),
                 new ArrivalConflicts(analysis).find().size(),
@@ -63,10 +63,11 @@ public record PlanFaults(
         return new PlanFaults(breaches, 0, undrained, overfilled, misplaced, conflicts, stuck);
     }
 
-    private static long remaining(ImpactAnalysis analysis, Predicate<NodeCondition> on) {
+    /// Counts the resources that run on the selected nodes, and that the plan does not stop there.
+    private static long countStaying(ImpactAnalysis analysis, Predicate<NodeCondition> nodeFilter) {
         var situation = analysis.situation();
         return situation.inventory().nodes().stream()
-                .filter(node -> on.test(situation.of(node)))
+                .filter(node -> nodeFilter.test(situation.of(node)))
                 .flatMap(node ->
                         situation.runningOn(node).stream()
                                 .filter(resource ->
@@ -86,6 +87,8 @@ public record PlanFaults(
                 .count();
     }
 
+    /// Counts the placements that break a mandatory colocation: without the partner for INFINITY, or beside it for
+    /// −INFINITY.
     private static long misplaced(ImpactAnalysis analysis) {
         var assignment = analysis.assignment();
         return analysis.situation().inventory().all().stream()
@@ -109,6 +112,7 @@ public record PlanFaults(
                 .count();
     }
 
+    /// Whether the primary is placed on the node, or on one with the same value of the colocation's node attribute.
     private static boolean hasPartner(Node node, Colocation rule, Assignment assignment) {
         return nodes(rule.primary(), rule.primaryRole(), assignment)
                 .anyMatch(it ->

@@ -47,6 +47,7 @@ public sealed interface ResourceImpact {
         /// @param because the causes of what happens to it
         public record Root(String resource, String because) {}
 
+        /// Returns a copy in which the resource starts again on this node, or not at all.
         public Outage endingOn(Optional<NodeName> node) {
             return new Outage(
                     resource,

@@ -62,6 +62,7 @@ public final class Assignment {
         var changed = new ArrayList<>(conditions);
         for (RecoveryNeed.FencingWanted demand : demands) {
             Node node = demand.node();
+            // The connection is restarted to fence the node, unless it is unmanaged.
             boolean reset = node.connection().filter(it -> !isManaged(it)).isEmpty();
             var reason =
                     new NodeCondition.FencingDemand(
@@ -146,6 +147,7 @@ public final class Assignment {
         return placementOf(resource).managed();
     }
 
+    /// Whether nothing may be done to the resource, because it can't be recovered or a lost ticket has frozen it.
     public boolean isBlocked(Resource resource) {
         return placementOf(resource).blocked();
     }
@@ -188,6 +190,7 @@ public final class Assignment {
         return order.sorted(placementOf(resource).scores(), Optional.empty());
     }
 
+    /// Whether the resource has a score for the node. The score may still be negative.
     public boolean isAllowed(Resource resource, Node node) {
         return placementOf(resource).scores().has(node);
     }

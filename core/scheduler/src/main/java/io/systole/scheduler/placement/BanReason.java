@@ -41,7 +41,7 @@ public sealed interface BanReason {
     /// A migration to the node has failed, and another target has waited longer for its turn.
     record TriedLast() implements BanReason {}
 
-    /// A plan with a lower cost needs the resource's place.
+    /// An alternative plan with a lower cost gives the resource's place on the node to another resource.
     record Displaced(DirectedMove.Spares purpose) implements BanReason {}
 
     /// Returns the other resource whose hold, if it has one, explains the ban.

@@ -7,16 +7,19 @@ import java.util.Optional;
 /// Sends a resource to a given node in the next plan, whatever its scores say. A [Hold] on the same resource replaces it.
 public record DirectedMove(Primitive resource, Node node, Purpose purpose)
         implements FixedPlacement {
+    /// Why the resource is sent to the node.
     public sealed interface Purpose {}
 
-    /// The resource leaves before the clone instance that it uses is stopped.
+    /// The resource leaves its node `home` before the clone instance that it uses there is stopped.
     public record Avoids(Primitive instance, Node home) implements Purpose {}
 
+    /// The resource leaves its node `home`, so that `other` gets the capacity.
     public record MakesRoom(Primitive other, Node home) implements Purpose {}
 
+    /// The resource takes the capacity that `other` frees. This is the counterpart of [MakesRoom].
     public record TakesRoom(Primitive other) implements Purpose {}
 
-    /// The resource waits on a third node until its real target is free.
+    /// The resource frees its node `home`, and waits on a third node until its real `target` is free.
     public record AwaitsTarget(Node home, Node target) implements Purpose {}
 
     /// The resource is placed as part of an alternative plan that should cost less. The node may be the one where it already

@@ -28,6 +28,7 @@ public sealed interface HoldReason {
     /// @param node the node that lacks the least capacity
     record LacksRoom(Node node, SortedMap<String, Integer> missing) implements HoldReason {}
 
+    /// The state of its latest migration, or of the migration of a resource that it must run with, determines its node.
     record Migration(MigrationState state) implements HoldReason {}
 
     /// A migration has left leftovers on these nodes, and the resource must first be stopped there.
@@ -44,13 +45,21 @@ public sealed interface HoldReason {
     /// Its migration is left for a later transition.
     record GivesWay(UrgentWork work) implements HoldReason {}
 
+    /// The reasons that need no details.
     enum Plain implements HoldReason {
+        /// Its node is drained, and it has `on-drain=stay`.
         DRAIN_STAY,
+        /// An operator has cancelled its migration off a drained node.
         CANCELLED,
+        /// Its host has not found it with its changed parameters (`on-change=keep`).
         CHANGE_IN_DOUBT,
+        /// Its move and those of other resources would wait for each other in a cycle.
         DEADLOCK,
+        /// Its move would wait for an action that can't happen.
         BLOCKED_MOVE,
+        /// Its migration has failed, and it waits until a target may be tried again.
         RETRY,
+        /// Other resources would take the capacity of its node, so that it would be stopped.
         ROOM_TAKEN
     }
 

@@ -28,8 +28,8 @@ public final class Holds {
         this.bans = Collections.unmodifiableSet(bans);
     }
 
-    /// Returns a copy with more fixed placements and bans. A stricter hold replaces a looser one; otherwise the first hold on a
-    /// resource stays.
+    /// Returns a copy with more fixed placements and bans. A hold replaces a directed move or a looser hold; otherwise the
+    /// first fixed placement of a resource stays.
     public Holds with(Collection<? extends FixedPlacement> more, Collection<Ban> moreBans) {
         var all = new LinkedHashMap<>(holds);
         for (FixedPlacement fixed : more) all.merge(fixed.resource(), fixed, Holds::stricter);

@@ -41,7 +41,7 @@ public final class InstanceHandover {
         for (Resource at = part; at.parent().isPresent(); at = at.parent().get())
             if (at.parent().get() instanceof Clone clone)
                 return needsNoSequence(clone)
-                        && startingFirst.computeIfAbsent(clone, this::choose).contains(at);
+                        && startingFirst.computeIfAbsent(clone, this::chooseStartingFirst).contains(at);
         return false;
     }
 
@@ -71,7 +71,9 @@ public final class InstanceHandover {
         return replacements;
     }
 
-    private Set<Resource> choose(Clone clone) {
+    /// Chooses the moving instances that start before they stop. Each runs twice for a while, so only as many are chosen
+    /// as `clone-max` leaves room for.
+    private Set<Resource> chooseStartingFirst(Clone clone) {
         var chosen = new LinkedHashSet<Resource>();
         int spare = clone.copies().max();
         for (Resource instance : clone.children())
@@ -89,6 +91,7 @@ public final class InstanceHandover {
         return assignment.location(instance).isPresent();
     }
 
+    /// Whether the instance moves from a clean node to another one, by stop and start.
     private boolean moves(Resource instance) {
         List<Node> active = situation.of(instance).active();
         var to = assignment.location(instance);

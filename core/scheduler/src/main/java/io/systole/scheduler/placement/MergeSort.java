@@ -19,7 +19,8 @@ public final class MergeSort {
         return new ArrayList<>(Arrays.asList(all));
     }
 
-    /// Both arrays have the same elements in this range at first.
+    /// Sorts a range into `merged`, with `halves` as scratch space. Both arrays must have the same elements in this range.
+    /// They swap roles on each level, which saves copying.
     private static <T> void sort(
             T[] halves, T[] merged, int from, int to, Comparator<? super T> order) {
         if (to - from < 2) return;

@@ -19,7 +19,9 @@ public final class NodeScores {
     private final @Nullable Score[] scores;
     private ResourceDiscovery @Nullable [] discovery;
     private int @Nullable [] counters;
+    /// The head of the linked list of contributions. Copies share the earlier ones.
     private @Nullable ScoreContribution latest;
+    /// The cached result of [#nodes()].
     private @Nullable List<Node> entered;
     private @Nullable List<Node> nonZeroNodes;
 
@@ -80,6 +82,7 @@ public final class NodeScores {
         return nonZeroNodes;
     }
 
+    /// Returns the `resource-discovery` mode, which says whether the resource is probed on the node.
     public ResourceDiscovery discovery(Node node) {
         return discovery == null ? ResourceDiscovery.ALWAYS : discovery[node.index()];
     }

@@ -11,13 +11,17 @@ import java.util.Optional;
 public record ScoreContribution(
         Node node, Cause cause, String detail, Score amount, Optional<ScoreContribution> earlier) {
     public enum Cause {
+        /// The node's own score, with which an entry begins.
         NODE,
+        /// The operation history, such as a ban after a failure.
         HISTORY,
         TICKET,
         SHUTDOWN_LOCK,
         LOCATION,
         STICKINESS,
+        /// The fail count has reached `migration-threshold`.
         FAILURES,
+        /// A migration is unfinished, or has failed.
         MIGRATION,
         /// The resource may only run where a location names the node.
         NOT_NAMED,

@@ -15,8 +15,10 @@ public sealed interface ScoreLine {
         BUNDLE
     }
 
+    /// A resource's score for running on a node.
     record Allocation(Stage stage, Resource resource, Node node, Score score)
             implements ScoreLine {}
 
+    /// An instance's score for the promoted role on its assigned node, if it has one.
     record Promotion(Resource instance, Optional<Node> node, Score score) implements ScoreLine {}
 }

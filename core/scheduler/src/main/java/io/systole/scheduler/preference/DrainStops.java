@@ -27,7 +27,8 @@ final class DrainStops {
         for (Resource resource : builder.inventory().all()) {
             if (!(resource instanceof Primitive primitive)) continue;
             if (primitive.onDrain() != OnDrain.STOP) continue;
-            if (latest.isEmpty()) latest = latest(builder.situation());
+            // The histories are searched only if some resource has this option.
+            if (latest.isEmpty()) latest = latestChanges(builder.situation());
             lastNode(primitive, builder.situation(), latest)
                     .filter(node -> builder.situation().of(node).isDrained())
                     .ifPresent(_ -> builder.banEverywhere(primitive, Cause.ROLE, "on-drain=stop"));
@@ -50,11 +51,11 @@ final class DrainStops {
                 .map(Latest::node);
     }
 
-    private static Map<Primitive, Latest> latest(Situation situation) {
+    private static Map<Primitive, Latest> latestChanges(Situation situation) {
         var latest = new HashMap<Primitive, Latest>();
         for (OperationHistory history : situation.histories()) {
             for (HistoryEntry entry : history.entries()) {
-                boolean counts = changes(entry) && entry.status() == ExecutionStatus.DONE.code();
+                boolean counts = startsStopsOrMigrates(entry) && entry.status() == ExecutionStatus.DONE.code();
                 if (!counts) continue;
                 var known = latest.get(history.resource());
                 if (known == null || known.isEarlierThan(entry))
@@ -64,7 +65,7 @@ final class DrainStops {
         return latest;
     }
 
-    private static boolean changes(HistoryEntry entry) {
+    private static boolean startsStopsOrMigrates(HistoryEntry entry) {
         return switch (entry.task()) {
             case Task.START, Task.STOP, Task.MIGRATE_FROM, Task.MIGRATE_TO -> true;
             default -> false;

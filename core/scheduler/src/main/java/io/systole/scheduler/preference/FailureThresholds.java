@@ -10,8 +10,12 @@ import io.systole.scheduler.situation.RecoveryNeed;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Bans resources from nodes where they failed too often, and resources with exclusive discovery from nodes that no
-/// location names. Both are done node by node, because their order matters.
+/// Applies two kinds of bans to the initial scores:
+///
+/// - A resource is banned from a node where its fail count has reached `migration-threshold`.
+/// - A resource with `resource-discovery=exclusive` is banned from the nodes that no such location names.
+///
+/// Both are applied node by node, in Pacemaker's sequence.
 final class FailureThresholds {
     private record Place(Resource resource, Node node) {}
 
@@ -31,13 +35,14 @@ final class FailureThresholds {
             boolean failures = builder.situation().hasFailCounts(node);
             for (Resource resource : builder.inventory().topLevel()) {
                 if (failures)
-                    resource.forEachPrimitive(primitive -> thresholds.consider(primitive, node));
-                if (builder.isExclusive(resource)) confine(resource, node, builder);
+                    resource.forEachPrimitive(primitive -> thresholds.banIfThresholdReached(primitive, node));
+                if (builder.isExclusive(resource)) banUnlessNamed(resource, node, builder);
             }
         }
     }
 
-    private void consider(Primitive primitive, Node node) {
+    /// The failures of an anonymous instance ban its whole clone, because the instances are interchangeable.
+    private void banIfThresholdReached(Primitive primitive, Node node) {
         if (!isReached(primitive, node)) return;
         builder.addDeep(
                 primitive.uniqueOwner(),
@@ -47,6 +52,7 @@ final class FailureThresholds {
                 primitive.id());
     }
 
+    /// A threshold of 0 means no limit. Ignored and expired failures don't count.
     private boolean isReached(Primitive primitive, Node node) {
         int threshold = primitive.options().migrationThreshold();
         if (threshold == 0 || builder.situation().of(primitive).failureIgnored()) return false;
@@ -55,10 +61,10 @@ final class FailureThresholds {
         return failures > 0 && failures >= threshold;
     }
 
-    private static void confine(Resource resource, Node node, ScoreTableBuilder builder) {
+    private static void banUnlessNamed(Resource resource, Node node, ScoreTableBuilder builder) {
         for (Resource child : resource.children())
             if (builder.isExclusive(child) || builder.isExclusive(child.top()))
-                confine(child, node, builder);
+                banUnlessNamed(child, node, builder);
         var table = builder.of(resource);
         if (table.has(node) && table.discovery(node) != ResourceDiscovery.EXCLUSIVE)
             table.ban(node, Cause.NOT_NAMED, "");

@@ -23,6 +23,7 @@ import java.util.Set;
 /// Resources are read from the CIB in order, and a bundle's nodes are created when the bundle is read. A resource that comes
 /// before the bundle has entries for these nodes only if the CIB lists them as nodes.
 final class InitialScores {
+    /// The score of a bundled instance for its own replica's node, as in Pacemaker.
     private static final Score INSIDE = new Score(500);
 
     private final Inventory inventory;
@@ -53,12 +54,16 @@ final class InitialScores {
         return table;
     }
 
+    /// Whether the resource is the connection to a guest node. It gets entries for all nodes even in an asymmetric
+    /// cluster.
     private static boolean isGuestConnection(Resource resource) {
         return resource instanceof Primitive primitive
                 && primitive.isConnection()
                 && primitive.meta("container").isPresent();
     }
 
+    /// Whether the node existed when the resource was read. The node of a removed connection is known only from the
+    /// status, so only resources after that connection have an entry for it.
     private boolean wasKnown(Node node, Resource resource) {
         if (configuredNodes.contains(node.name().value()) || node.connection().isEmpty())
             return true;
@@ -66,17 +71,19 @@ final class InitialScores {
         return !connection.isRemoved() || resource.index() > connection.index();
     }
 
+    /// Adds the entry for a bundle's node, if Pacemaker would have one. Usually it is a ban. The exception is a part of
+    /// the same bundle that was read while the node was still an ordinary node of the CIB.
     private void enterBundleNode(NodeScores table, Node node, Resource resource) {
-        boolean isMadeLater = resource.index() >= node.bundleNodeSince();
+        boolean isReadAfterNode = resource.index() >= node.bundleNodeSince();
         boolean isEntered =
-                isMadeLater
+                isReadAfterNode
                         // In an asymmetric cluster connections have entries for all nodes.
                         ? !inventory.options().symmetric()
                         : configuredNodes.contains(node.name().value());
         if (!isEntered) return;
         var bundle = node.connection().map(Resource::topIncludingBundle);
         boolean inTheSameBundle = bundle.filter(resource.topIncludingBundle()::equals).isPresent();
-        if (isMadeLater || !inTheSameBundle) {
+        if (isReadAfterNode || !inTheSameBundle) {
             enter(table, node, Score.MINUS_INFINITY);
             table.setDiscovery(node, ResourceDiscovery.NEVER);
         } else if (!(resource instanceof Bundle)) {
@@ -96,6 +103,8 @@ final class InitialScores {
                 && resource.parent().filter(Clone.class::isInstance).isPresent();
     }
 
+    /// Confines each bundled instance to its replica's node, and keeps the replicas' connections off remote and guest
+    /// nodes.
     private void completeInside(Bundle bundle, List<NodeScores> tables) {
         for (Bundle.Replica replica : bundle.replicas()) {
             replica.node()

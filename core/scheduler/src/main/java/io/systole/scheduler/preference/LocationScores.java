@@ -57,6 +57,7 @@ final class LocationScores {
     }
 
     private void add(Resource resource, Location location, Weight weight) {
+        // A location for a role counts here only if the resource is limited to that role.
         if (!location.appliesTo(builder.situation().of(resource).requestedRole())) return;
         NodeScores table = builder.of(resource);
         for (Location.NodeScore nodeScore : location.nodeScores()) {

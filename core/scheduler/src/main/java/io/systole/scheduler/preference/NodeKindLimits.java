@@ -23,6 +23,7 @@ final class NodeKindLimits {
         if (!builder.isManaged(primitive)) return;
         var launcher = primitive.launcher();
         if (launcher.isPresent() && primitive.isConnection()) {
+            // This is a guest node's connection. Its launcher, the VM, must run on a cluster node.
             if (!primitive.isBundled()) banRemoteNodes(builder.of(launcher.get()));
         } else {
             Constraints.confiningConnection(primitive)

@@ -28,6 +28,8 @@ final class ShutdownLocks {
         this.builder = builder;
     }
 
+    /// @param held the locks in force
+    /// @param obsolete the histories to delete, because they have a lock although their resource runs again
     record Outcome(Map<Resource, Lock> held, List<RecoveryNeed> obsolete) {}
 
     static Outcome apply(ScoreTableBuilder builder) {
@@ -54,6 +56,7 @@ final class ShutdownLocks {
         lock.ifPresent(found -> enforce(primitive, found));
     }
 
+    /// Returns a lock to the node if it is shutting down cleanly. The attribute `shutdown` has the time of the request.
     private Optional<Lock> newLock(Node node) {
         var condition = builder.situation().of(node);
         if (!condition.shuttingDown() || condition.unclean()) return Optional.empty();
@@ -68,6 +71,7 @@ final class ShutdownLocks {
     private void enforce(Primitive primitive, Lock lock) {
         held.put(primitive, lock);
         Interval limit = builder.inventory().options().shutdownLockLimit();
+        // Have the scheduler run again just after the lock expires. A limit of zero means never.
         if (!limit.equals(Interval.ONCE)) {
             builder.situation()
                     .changes()

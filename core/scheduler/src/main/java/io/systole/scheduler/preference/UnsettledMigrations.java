@@ -8,11 +8,13 @@ import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.transfer.AvoidedTarget;
 
-/// Applies the state of migrations to the initial scores. A resource with an unsettled migration is confined to the node where
-/// the migration must be settled. A resource is also banned from targets to which a migration has recently failed.
+/// Applies the state of migrations to the initial scores. A migration is *unsettled* while it is running, half done, or
+/// not yet cleaned up. Its resource is then confined to the node where it is or will arrive. A resource is also banned
+/// from targets to which a migration has recently failed.
 ///
-/// If a migration only has to be finished, these bans affect colocated resources as usual. A resource that can't move at all is
-/// not confined here, because the bans would stop the resources that must run with it. Those resources get holds instead.
+/// If a migration only has to be finished, these bans affect colocated resources as usual. A resource that can't move at
+/// all, because it is in doubt or has used up its attempts, is not confined here: the bans would stop the resources that
+/// must run with it. Those resources get holds instead.
 final class UnsettledMigrations {
     private UnsettledMigrations() {}
 
@@ -20,10 +22,10 @@ final class UnsettledMigrations {
         for (Resource resource : builder.inventory().topLevel())
             resource.forEachPrimitive(primitive -> {
                 ResourceActivity activity = builder.situation().of(primitive);
-                avoid(primitive, activity, builder);
+                banFailedTargets(primitive, activity, builder);
                 MigrationState state = activity.migration();
                 if (activity.migrations().decidesNode() && !state.isWaiting())
-                    keep(primitive, state.node().orElseThrow(), whyNotElsewhere(state), builder);
+                    confineTo(primitive, state.node().orElseThrow(), whyNotElsewhere(state), builder);
             });
     }
 
@@ -39,7 +41,7 @@ final class UnsettledMigrations {
         };
     }
 
-    private static void avoid(
+    private static void banFailedTargets(
             Primitive primitive, ResourceActivity activity, ScoreTableBuilder builder) {
         for (AvoidedTarget avoidance : activity.migrations().avoided()) {
             if (activity.active().contains(avoidance.target())) continue;
@@ -48,7 +50,7 @@ final class UnsettledMigrations {
         }
     }
 
-    private static void keep(
+    private static void confineTo(
             Primitive primitive, Node only, String why, ScoreTableBuilder builder) {
         for (Node node : builder.inventory().nodes())
             if (node != only) builder.of(primitive).ban(node, Cause.MIGRATION, why);

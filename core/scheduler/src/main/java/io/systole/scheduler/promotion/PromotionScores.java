@@ -15,6 +15,7 @@ import java.util.Optional;
 /// Reads promotion scores from node attributes. The resource agent sets them to say how suitable an instance is for the
 /// promoted role on a node.
 public final class PromotionScores {
+    /// The attribute of a resource is `master-ID`, after the former name of the promoted role.
     private static final String PREFIX = "master-";
 
     private final Situation situation;
@@ -41,7 +42,8 @@ public final class PromotionScores {
         }
     }
 
-    /// Returns the instance's promotion score on the node; empty if no attribute has one.
+    /// Returns the instance's promotion score on the node, which for a group is the sum over its members; empty if no
+    /// attribute has one.
     Optional<Score> of(Resource instance, Node node) {
         if (!(instance instanceof Group group)) return ofPrimitive((Primitive) instance, node);
         Optional<Score> sum = Optional.empty();
@@ -63,12 +65,15 @@ public final class PromotionScores {
         if (!scores.has(node) || scores.of(node).isNegative()) return Optional.empty();
         String name = situation.of(primitive).historyId().orElse(primitive.id());
         var text = attribute(primitive, node, PREFIX + name);
+        // The attribute of an anonymous clone may lack the instance number.
         if (text.isEmpty() && !primitive.isUnique())
             text = attribute(primitive, node, PREFIX + primitive.baseId());
         return text.map(value -> Score.parse(value).orElse(Score.ZERO));
     }
 
-    /// Whether the node's attribute is about this instance, and not another one of the clone.
+    /// Whether the node's attribute is about this instance, and not another one of the clone. Anonymous instances share
+    /// the attribute: it belongs to the instance that is active on the node or, if there is none, to any. An instance that
+    /// is known nowhere yet takes the attribute of any node.
     private boolean isAbout(Primitive primitive, Node node) {
         var activity = situation.of(primitive);
         if (!primitive.isUnique()) {
@@ -104,6 +109,7 @@ public final class PromotionScores {
         return Optional.empty();
     }
 
+    /// Reads the node's attribute. With `container-attribute-target=host`, a guest node uses the attribute of its host.
     private Optional<String> attribute(Primitive primitive, Node node, String attribute) {
         boolean ofHost =
                 node.isGuest()
@@ -117,6 +123,7 @@ public final class PromotionScores {
                 .flatMap(host -> host.attribute(attribute));
     }
 
+    /// Returns the launcher's assigned host once the resource inside has been placed, and its current host before that.
     private Optional<Node> hostOf(Primitive launcher, Primitive inside) {
         if (!placements.isUnassigned(inside)) return placements.node(launcher);
         return situation.of(launcher).active().stream().findFirst();

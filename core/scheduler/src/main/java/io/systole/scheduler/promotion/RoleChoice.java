@@ -46,6 +46,7 @@ public final class RoleChoice {
     private final PromotionBuilder builder;
     private final Constraints constraints;
     private final ColocationPartners partners;
+    /// The priority of each instance for promotion. An instance with a negative one is not promoted.
     private final Map<Resource, Score> priorities = new HashMap<>();
 
     private RoleChoice(
@@ -88,6 +89,8 @@ public final class RoleChoice {
         choice.decide(quorum);
     }
 
+    /// Computes the instance's priority from its promotion score, and from the locations and colocations for the promoted
+    /// role. Without a promotion score it is −1, so that the instance is promoted only if a constraint favours it.
     private void prioritize(Resource instance, Helpers helpers) {
         if (builder.currentRole(instance) == Role.STARTED)
             instance.forEachPrimitive(primitive -> {
@@ -105,10 +108,10 @@ public final class RoleChoice {
             case UNPROMOTED, STOPPED -> setPriority(instance, Score.MINUS_INFINITY);
             case PROMOTED -> {}
         }
-        for (Location wanted : constraints.locations(instance))
-            addLocationScore(instance, wanted, location.get());
-        for (Location wanted : locationsOfClone())
-            addLocationScore(instance, wanted, location.get());
+        for (Location constraint : constraints.locations(instance))
+            addLocationScore(instance, constraint, location.get());
+        for (Location constraint : locationsOfClone())
+            addLocationScore(instance, constraint, location.get());
         for (Colocation colocation : partners.thisWith(instance))
             applyColocation(instance, colocation, helpers.colocationScores());
         priorities.put(instance, next == Role.PROMOTED ? Score.INFINITY : priority(instance));
@@ -168,6 +171,8 @@ public final class RoleChoice {
         builder.changePriority(resource, priority.points());
     }
 
+    /// Sorts the instances, the best candidate first. The priorities are added to the clone's node scores, so that the
+    /// preferences of resources colocated with the promoted role can be merged in. The sums are the final priorities.
     private void sort(Helpers helpers) {
         NodeScores scores = builder.scores(clone);
         for (Resource instance : builder.children(clone)) {
@@ -190,8 +195,8 @@ public final class RoleChoice {
                                     IfNoNodeLeft.ROLL_BACK));
         }
         if (constraints.missingPromotionTicket(clone).isPresent())
-            clone.forEachDownwards(this::forbid);
-        for (Resource instance : builder.children(clone)) priorities.put(instance, rank(instance));
+            clone.forEachDownwards(this::banForMissingTicket);
+        for (Resource instance : builder.children(clone)) priorities.put(instance, finalPriority(instance));
         Comparator<Resource> order =
                 Comparator.comparing(this::promotionPriority)
                         .thenComparing(builder::currentRole)
@@ -204,6 +209,8 @@ public final class RoleChoice {
         builder.reorder(clone, sorted);
     }
 
+    /// Whether the only promoted instance keeps its role against a better ranked rival. It never does if the agent gives
+    /// the rival a higher promotion score.
     private boolean keepsRole(Resource instance, Resource rival, Helpers helpers) {
         Function<Resource, Score> byAgent =
                 it ->
@@ -220,7 +227,7 @@ public final class RoleChoice {
                 && helpers.keepsRole().test(instance, rival);
     }
 
-    private void forbid(Resource resource) {
+    private void banForMissingTicket(Resource resource) {
         NodeScores scores = builder.scores(resource);
         for (Node node : scores.nodes()) scores.ban(node, Cause.TICKET, "");
     }
@@ -229,7 +236,9 @@ public final class RoleChoice {
         return priorities.getOrDefault(instance, Score.ZERO);
     }
 
-    private Score rank(Resource instance) {
+    /// Returns the clone's score for the instance's node, unless the priority is negative. A promoted instance that is
+    /// unmanaged or held comes first.
+    private Score finalPriority(Resource instance) {
         if (!builder.isManaged(instance) && builder.nextRole(instance) == Role.PROMOTED)
             return Score.INFINITY;
         if (builder.keepsRole(instance) && builder.nextRole(instance) == Role.PROMOTED)
@@ -241,6 +250,8 @@ public final class RoleChoice {
         return builder.scores(clone).get(location.get()).orElse(Score.ZERO);
     }
 
+    /// Promotes the instances in their sorted order, up to `promoted-max`. An unmanaged clone keeps all its promoted
+    /// instances.
     private void decide(Quorum quorum) {
         int promoted = 0;
         for (Resource instance : builder.children(clone)) {
@@ -261,6 +272,8 @@ public final class RoleChoice {
         }
     }
 
+    /// Whether the instance can be promoted on its node. A held or unmanaged instance can only keep the role. The clone's
+    /// counter for the node enforces `promoted-node-max`.
     private boolean isPromotable(Resource resource) {
         for (Resource member : resource.children()) if (!isPromotable(member)) return false;
         Optional<Node> location = builder.location(resource);

@@ -48,6 +48,7 @@ public final class AwaitedServices {
         if ((starts.isEmpty() && booting.isEmpty()) || plan.chosen().isEmpty()) return;
         var paths = new PlanPaths(plan);
         var followers = followers(plan);
+        // These VMs were started in an earlier transition, and their services don't answer yet.
         for (Resource vm : booting) {
             ServiceWait wait = situation.of(vm).health().serviceWait().orElseThrow();
             for (PlannedAction action : paths.withSuccessors(waitingFor(vm, followers))) {
@@ -56,6 +57,7 @@ public final class AwaitedServices {
                     waits.putIfAbsent(action.primitive().orElseThrow().baseId(), wait);
             }
         }
+        // These VMs start in this transition.
         for (PlannedAction start : starts)
             for (PlannedAction action : paths.withSuccessors(List.of(start)))
                 if (!action.isOfSameResourceAs(start)) waiting.add(action);
@@ -101,6 +103,7 @@ public final class AwaitedServices {
         return found;
     }
 
+    /// Whether the host shuts down or is to be fenced, so that a migration away from it can't wait.
     private boolean hasDeadline(Node host) {
         return situation.of(host).shuttingDown() || situation.of(host).unclean();
     }

@@ -40,10 +40,11 @@ public final class PostponedMigrations {
     /// Returns the sets of holds to try: for all voluntary migrations, then only for those that no urgent work waits for.
     public List<List<Hold>> forUrgentWork() {
         if (urgent.works().isEmpty()) return List.of();
-        Optional<UrgentWork> any = urgent.first(Set.of());
-        Optional<UrgentWork> finite =
-                wasMigratingLately() ? any : urgent.first(urgent.possiblyEndless());
-        Function<Primitive, Optional<UrgentWork>> work = vm -> isRequested(vm) ? finite : any;
+        Optional<UrgentWork> anyWork = urgent.first(Set.of());
+        // A requested move waits for work that may never end only until MAX_WAIT has passed.
+        Optional<UrgentWork> workForRequests =
+                wasMigratingLately() ? anyWork : urgent.first(urgent.possiblyEndless());
+        Function<Primitive, Optional<UrgentWork>> work = vm -> isRequested(vm) ? workForRequests : anyWork;
         Set<PlannedAction> needed = urgent.withInputs();
         var unneeded =
                 migrating.stream()
@@ -112,6 +113,7 @@ public final class PostponedMigrations {
         return situation.currentNode(vm).orElseThrow();
     }
 
+    /// Whether the migration is voluntary: it has not begun, and its source is not about to be fenced or shut down.
     private boolean canWait(Primitive vm) {
         var activity = situation.of(vm);
         var source = situation.of(source(vm));
@@ -137,6 +139,7 @@ public final class PostponedMigrations {
                                                 .isPresent());
     }
 
+    /// Whether any migration has ended within [#MAX_WAIT].
     private boolean wasMigratingLately() {
         long since = situation.now().minus(MAX_WAIT).getEpochSecond();
         return situation.histories().stream()

@@ -27,6 +27,8 @@ public final class PostponedRecoveries {
     private PostponedRecoveries() {}
 
     /// Returns the stops and demotions, with all actions that wait for them.
+    ///
+    /// @param isRedefined whether a change of a resource's definition calls for a restart
     public static Set<PlannedAction> of(
             Situation situation,
             Constraints constraints,
@@ -40,30 +42,32 @@ public final class PostponedRecoveries {
                                 && !situation.of(it).failed()
                                 && situation.of(it).halfDone().isEmpty());
         var postponed = new LinkedHashSet<PlannedAction>();
+        // The dependant's migration is half done.
         for (PlannedAction action : plan.chosen())
             if (action.is(Task.STOP)
-                    && action.resource().orElse(null) instanceof Primitive user
-                    && plan.moves().get(user.index()) instanceof MoveKind.Live move
+                    && action.resource().orElse(null) instanceof Primitive dependant
+                    && plan.moves().get(dependant.index()) instanceof MoveKind.Live move
                     && move.resumed())
                 for (PlannedAction other : plan.chosen())
-                    if (takesAway(other, user, move.to(), needs, restarts)) postponed.add(other);
+                    if (disturbsArrival(other, dependant, move.to(), needs, restarts)) postponed.add(other);
+        // The dependant can't be stopped. A dependency without quorum or its ticket stops anyway.
         for (PlannedAction action : plan.actions())
-            if (action.resource().orElse(null) instanceof Primitive user
-                    && showsThatUserCannotStop(action, user, plan, situation))
+            if (action.resource().orElse(null) instanceof Primitive dependant
+                    && showsThatDependantCannotStop(action, dependant, plan, situation))
                 for (PlannedAction other : plan.chosen())
-                    if (takesDownDependency(other, user, needs)
+                    if (takesDownDependency(other, dependant, needs)
                             && other.node()
-                                    .filter(it -> action.isOn(it) || mayRunOn(it, user, situation))
+                                    .filter(it -> action.isOn(it) || mayRunOn(it, dependant, situation))
                                     .isPresent()
                             && other.primitive().filter(running::mustStop).isEmpty())
                         postponed.add(other);
         return postponed.isEmpty() ? postponed : new PlanPaths(plan).withSuccessors(postponed);
     }
 
-    /// Whether the action shows that `user` can't stop now: it is an impossible stop, or a probe while the location is in doubt.
-    private static boolean showsThatUserCannotStop(
-            PlannedAction action, Primitive user, ActionPlan plan, Situation situation) {
-        var activity = situation.of(user);
+    /// Whether the action shows that `dependant` can't stop now: it is an impossible stop, or a probe while the location is in doubt.
+    private static boolean showsThatDependantCannotStop(
+            PlannedAction action, Primitive dependant, ActionPlan plan, Situation situation) {
+        var activity = situation.of(dependant);
         boolean stays =
                 action.is(Task.STOP)
                         ? action.isRequired() && !plan.isRunnable(action)
@@ -76,15 +80,15 @@ public final class PostponedRecoveries {
                 && action.node().filter(node -> situation.of(node).isClean()).isPresent();
     }
 
-    private static boolean mayRunOn(Node node, Primitive user, Situation situation) {
+    private static boolean mayRunOn(Node node, Primitive dependant, Situation situation) {
         return situation.of(node).isClean()
-                && situation.of(user).migration().possibleNodes().contains(node);
+                && situation.of(dependant).migration().possibleNodes().contains(node);
     }
 
-    /// Whether the action stops or demotes a resource that `user` needs by an ordering.
-    private static boolean takesDownDependency(PlannedAction action, Primitive user, Needs needs) {
+    /// Whether the action stops or demotes a resource that `dependant` needs by an ordering.
+    private static boolean takesDownDependency(PlannedAction action, Primitive dependant, Needs needs) {
         return takesDown(action)
-                && needs.of(user).stream()
+                && needs.of(dependant).stream()
                         .filter(need -> need.kind() == Need.Kind.ORDERING && !need.whenPromoted())
                         .filter(need -> need.promoted() || action.is(Task.STOP))
                         .anyMatch(need -> action.resource().filter(need::includes).isPresent());
@@ -96,15 +100,17 @@ public final class PostponedRecoveries {
                 && !action.cleansUp();
     }
 
-    private static boolean takesAway(
+    /// Whether the action takes down something that the arriving dependant needs: on its target `node`, or anywhere for a
+    /// restart.
+    private static boolean disturbsArrival(
             PlannedAction action,
-            Primitive user,
+            Primitive dependant,
             Node node,
             Needs needs,
             Predicate<Primitive> restarts) {
         return takesDown(action)
                 && (action.isOn(node) || action.primitive().filter(restarts).isPresent())
-                && needs.of(user).stream()
+                && needs.of(dependant).stream()
                         .anyMatch(need -> action.resource().filter(need::includes).isPresent());
     }
 }

@@ -79,6 +79,7 @@ public final class UrgentActions {
         Primitive resource = monitor.primitive().orElse(null);
         if (resource == null || resource.isFenceDevice()) return Optional.empty();
         String code = monitor.meta().get(MonitorRetry.META);
+        // The question is the number of the repetition, and 0 once the monitor has answered.
         if (code != null && MonitorRetry.of(Integer.parseInt(code)).question() > 0)
             return Optional.of(new UrgentWork.RepeatedMonitor(resource.baseId()));
         return monitor.intervalMillis() == 0
@@ -93,7 +94,8 @@ public final class UrgentActions {
         return Collections.unmodifiableMap(works);
     }
 
-    /// Returns the most urgent work that justifies postponing a migration.
+    /// Returns the most urgent work that justifies postponing a migration, ignoring the actions in `except`. A shutdown
+    /// comes last.
     Optional<UrgentWork> first(Set<PlannedAction> except) {
         return works.entrySet().stream()
                 .filter(it ->

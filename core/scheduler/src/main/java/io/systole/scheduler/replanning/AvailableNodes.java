@@ -24,7 +24,7 @@ public final class AvailableNodes {
     private final RunningResources running;
     private final Map<Primitive, Node> reserved = new HashMap<>();
     private final Set<Primitive> relocated = new HashSet<>();
-    private final Map<Node, Utilization> rooms = new HashMap<>();
+    private final Map<Node, Utilization> roomCache = new HashMap<>();
 
     public AvailableNodes(PlanReview review) {
         this.situation = review.situation();
@@ -32,6 +32,7 @@ public final class AvailableNodes {
         this.running = review.running();
     }
 
+    /// Whether the resource could go to the node: nothing bans it, the node has room, and no resource there excludes it.
     public boolean isOpen(Primitive resource, Node node) {
         Score score = assignment.scores(resource).of(node);
         return assignment.isAllowed(resource, node)
@@ -57,7 +58,7 @@ public final class AvailableNodes {
     /// Counts the resource's utilization on this node in addition to its other nodes.
     public void reserve(Primitive resource, Node node) {
         reserved.put(resource, node);
-        rooms.clear();
+        roomCache.clear();
     }
 
     /// Counts the resource's utilization on this node only.
@@ -75,8 +76,9 @@ public final class AvailableNodes {
                 || room(node).suffices(Utilization.neededBy(resource));
     }
 
+    /// Returns the node's free capacity.
     public Utilization room(Node node) {
-        return rooms.computeIfAbsent(node, this::countRoom);
+        return roomCache.computeIfAbsent(node, this::countRoom);
     }
 
     private Utilization countRoom(Node node) {
@@ -94,6 +96,7 @@ public final class AvailableNodes {
                 || Optional.ofNullable(reserved.get(resource)).filter(node::equals).isPresent();
     }
 
+    /// Whether the node has, or gets, a resource with which this one must not run (a colocation of −INFINITY).
     public boolean hasExcludedResource(Primitive resource, Node node) {
         for (Colocation colocation : running.colocations(resource)) {
             if (!colocation.score().isMinusInfinity()) continue;

@@ -5,7 +5,9 @@ import io.systole.scheduler.placement.Holds;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The fixed placements (`pins`) and bans that the [HoldPhase]s collect for the next plan.
+/// The restrictions that one round of replanning adds for the next plan.
+///
+/// @param pins the holds and directed moves; unrelated to the location constraints of `systole pin`
 public record PlanRestrictions(List<FixedPlacement> pins, List<Holds.Ban> bans) {
     public static final PlanRestrictions NONE = new PlanRestrictions(List.of(), List.of());
 

@@ -8,7 +8,8 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.situation.Situation;
 
-/// The input of a [HoldPhase]: the last plan with its interruptions, and the facts about the cluster.
+/// The input of one round of replanning: the last plan with its interruptions (`analysis`), and the facts about the
+/// cluster. The rules in `hold` and `ban` derive the [PlanRestrictions] for the next plan from it.
 public record PlanReview(
         Situation situation,
         ConstraintIndex constraints,
