@@ -11,6 +11,7 @@ import java.util.TreeMap;
 
 /// Lists node attributes for display.
 final class AttributeObserver {
+    /// The name prefixes of the cluster's internal attributes, which are not listed.
     private static final List<String> HIDDEN =
             List.of("fail-count", "last-failure", "shutdown", "terminate", "standby", "#");
 
@@ -43,6 +44,8 @@ final class AttributeObserver {
         return new VisibleAttributes(node.name(), lines);
     }
 
+    /// Returns a warning if the attribute shows that a `ping` resource doesn't reach all its hosts; otherwise the empty
+    /// string.
     private String connectivity(Node node, Map.Entry<String, String> attribute) {
         return expected(node, attribute.getKey())
                 .map(expected -> {

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Builds the displayed status of a clone. Instances without special features are grouped by state, the others are listed
-/// individually.
+/// Builds the displayed status of a clone, as Pacemaker shows it. Healthy and stopped instances are summed up in one line
+/// per state, a [Tally] such as `Started: [ xen1 xen2 ]`. Instances that are unique, failed, unmanaged or otherwise
+/// unusual are listed individually.
 final class CloneObserver {
     private final Situation situation;
     private final ResourceObserver observer;
@@ -34,7 +35,7 @@ final class CloneObserver {
         this.pending = pending;
     }
 
-    /// Must be called only once.
+    /// Returns the clone's status. Must be called only once, because the instances are collected in this object.
     ResourceStatus.Clone observe(Clone clone) {
         for (Resource instance : clone.children()) classify(clone, instance);
         return new ResourceStatus.Clone(
@@ -112,6 +113,8 @@ final class CloneObserver {
         return role == Role.UNKNOWN ? clone.children().getFirst().targetRole() : role;
     }
 
+    /// Returns the nodes that could have an instance but have none, grouped by the reason. Anonymous instances have no
+    /// identity, so their nodes are shown instead of their names.
     private List<Tally> stoppedByNode(Clone clone) {
         var active = situation.of(clone).active();
         String otherwise = targetRole(clone) == Role.STOPPED ? "Stopped (disabled)" : "Stopped";

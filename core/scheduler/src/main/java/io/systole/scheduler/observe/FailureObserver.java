@@ -31,6 +31,7 @@ final class FailureObserver {
     }
 
     FailureSummary observe() {
+        // A masked failure is a probe that only found the resource not to be installed.
         var operations =
                 situation.failedOperations().stream()
                         .filter(failed -> !failed.masked())

@@ -19,7 +19,10 @@ public record FailureSummary(List<OnNode> counts, List<Operation> operations) {
         }
     }
 
+    /// The failures of one resource on one node.
+    ///
     /// @param threshold the fail count at which the resource must leave the node
+    /// @param last the time of the last failure, formatted
     public record Count(String resource, Score threshold, Score failures, Optional<String> last) {
         public String describe() {
             return resource
@@ -31,6 +34,9 @@ public record FailureSummary(List<OnNode> counts, List<Operation> operations) {
         }
     }
 
+    /// A failed operation.
+    ///
+    /// @param answer the text of the exit code
     /// @param details `call=7, status='Done', …`, in the order in which they are shown
     public record Operation(
             String key, String node, String answer, int exitCode, List<Detail> details) {

@@ -63,6 +63,8 @@ final class NodeObserver {
         return worst;
     }
 
+    /// Returns the colour of one attribute; empty for green. A number is compared with the scores of the colours. If
+    /// yellow and green have the same score, that score counts as green.
     private static Optional<Health> health(String value, ClusterOptions.Health options) {
         if (value.equalsIgnoreCase("red")) return Optional.of(Health.RED);
         if (value.equalsIgnoreCase("yellow")) return Optional.of(Health.YELLOW);

@@ -73,6 +73,7 @@ public final class Observation {
                 statuses);
     }
 
+    /// Counts the primitives and clone instances. A removed resource counts only while it still runs.
     private final class InstanceCounter {
         private int instances;
         private int disabled;
@@ -193,7 +194,8 @@ public final class Observation {
                 .toList();
     }
 
-    /// Returns the VMs whose meta-attribute for a failed service check is missing or outdated, each with its correct value.
+    /// Returns the VMs whose meta-attribute for a failed service check is missing or outdated. Each is mapped to the
+    /// failure that the attribute should record, or to empty if the attribute should be removed.
     public Map<String, Optional<FailedCheck>> staleNotes() {
         var notes = new LinkedHashMap<String, Optional<FailedCheck>>();
         for (Resource resource : situation.inventory().all()) {

@@ -31,15 +31,18 @@ import java.util.Optional;
 /// @param leftovers   where it does not run, but must still be stopped
 /// @param pending     the operation in progress
 /// @param failed      a failure must be recovered
+/// @param disabled    its `target-role` is `Stopped`
 /// @param managed     the cluster may act on it
 /// @param migratable  its configuration allows live migration
 /// @param migration   how far its latest live migration has come
 /// @param migrationLimit the timeout of its pending `migrate_to`
 /// @param serviceWait present if the VM has been started and its service does not answer yet
 /// @param doubt       the description for an operator if it is unclear where or whether it runs
+/// @param blockedMigration present if a failed migration has blocked it, because of `on-fail=block`
 /// @param probed      each host that is online has reported whether it runs there
 /// @param keptAfterChange it kept running when its parameters changed, and has not been started since
 /// @param missedAfterChange its host can't find it with its changed parameters
+/// @param migrationAttempts the value of its option `migration-attempts`
 public record PrimitiveState(
         String id,
         List<NodeName> nodes,
@@ -74,10 +77,14 @@ public record PrimitiveState(
         }
     }
 
+    /// The failed migrations to one target.
+    ///
     /// @param times   the number of consecutive failures
     /// @param nextTry from when the target may be tried again
     /// @param at      when the last attempt has failed, if that is still recorded
     /// @param error   what `systoled` has reported about that attempt
+    /// @param hasMigratedSince the resource has migrated to another node since the last failure
+    /// @param wasRestarted the resource migrates with post-copy, and has been restarted since
     public record FailedMigration(
             NodeName to,
             int times,
@@ -105,6 +112,7 @@ public record PrimitiveState(
                 >= migrationAttempts;
     }
 
+    /// @param online the cluster nodes that are online
     static PrimitiveState of(
             Primitive primitive, Situation situation, List<Node> online, List<Failure> failures) {
         ResourceActivity activity = situation.of(primitive);
@@ -130,6 +138,7 @@ public record PrimitiveState(
                 MigrationOptions.of(primitive).attempts());
     }
 
+    /// Returns the timeout of the primitive's running `migrate_to`; empty if there is none.
     static Optional<Duration> limit(Primitive primitive, Situation situation) {
         ResourceActivity activity = situation.of(primitive);
         if (!(activity.migration() instanceof MigrationState.Copying it)) return Optional.empty();

@@ -72,7 +72,7 @@ final class ResourceObserver {
         var activity = situation.of(primitive);
         boolean several = activity.active().size() > 1;
         var node = several ? Optional.<Node>empty() : where;
-        var role = displayed(primitive, activity);
+        var role = displayedRole(primitive, activity);
         return new ResourceStatus.Single(
                 name,
                 primitive.agent(),
@@ -87,7 +87,7 @@ final class ResourceObserver {
                 several ? names(activity.active()) : List.of());
     }
 
-    private static Role displayed(Primitive primitive, ResourceActivity activity) {
+    private static Role displayedRole(Primitive primitive, ResourceActivity activity) {
         boolean unpromoted = activity.role() == Role.STARTED && primitive.options().promotable();
         return unpromoted ? Role.UNPROMOTED : activity.role();
     }
@@ -199,11 +199,13 @@ final class ResourceObserver {
     private static boolean saysNotInstalled(FailedOperation failed) {
         var entry = failed.entry();
         if (!entry.isProbe()) return false;
+        // The execution status 7 means "Not installed", too.
         return entry.exitCode() == ExitCode.NOT_INSTALLED
                 || entry.exitCode() == ExitCode.INVALID_PARAMETER
                 || entry.status() == 7;
     }
 
+    /// Whether the operation belongs to the resource. A history may name an instance of a clone without its number.
     private static boolean concerns(FailedOperation failed, Resource resource) {
         var name = failed.entry().operationKey().map(OperationKey::resource);
         if (name.isEmpty()) return false;

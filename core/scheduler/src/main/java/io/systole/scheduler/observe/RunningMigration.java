@@ -70,6 +70,8 @@ public record RunningMigration(
                         obstacle(vm, source, situation)));
     }
 
+    /// Returns why the migration must not be aborted. An abort makes `migrate_to` fail, so it is harmless only if the
+    /// scheduler then probes the hosts, and leaves the VM running on its source.
     static Optional<Obstacle> obstacle(Primitive vm, Node source, Situation situation) {
         var inventory = situation.inventory();
         if (!inventory.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))

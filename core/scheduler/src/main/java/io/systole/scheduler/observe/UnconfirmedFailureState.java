@@ -26,11 +26,12 @@ public sealed interface UnconfirmedFailureState {
         }
     }
 
-    /// The repetition has found the resource healthy, so the failure was a false alarm.
+    /// The repetition has found the resource healthy, so the failure (the *alarm*) was false.
     ///
-    /// @param before     a time soon after the alarm
-    /// @param inARow     the number of consecutive alarms; 0 once the quiet time is over
-    /// @param failCounts node attributes that still count the alarm, with their right values
+    /// @param before a time soon after the alarm
+    /// @param inARow the number of consecutive alarms; 0 once enough time has passed without another one
+    /// @param failCounts the fail count attributes of the node that still include the alarm, each with the value that it
+    ///     should have
     record Refuted(
             String resource,
             NodeName node,

@@ -8,8 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Builds the status messages about fence devices whose definition has changed since they unfenced a node. Only nodes that are to
-/// be fenced are checked.
+/// Builds the status messages about fence devices whose definition has changed since they unfenced a node. The wording is
+/// Pacemaker's. Only nodes whose fencing is requested are checked.
 final class UnfencingNotices {
     private final Situation situation;
 

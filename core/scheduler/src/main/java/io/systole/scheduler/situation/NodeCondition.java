@@ -43,8 +43,10 @@ public record NodeCondition(
     /// The part of the state that matters only for remote and guest nodes.
     ///
     /// @param seen                its state was reported
+    /// @param fenced              the status records that it has been fenced
     /// @param needsReset          the node must be fenced by restarting its VM, container or connection resource
     /// @param recordedMaintenance the maintenance mode last reported to its executor
+    /// @param probesAllowed       false if `resource-discovery-enabled` turns probes off there
     public record Contact(
             boolean seen,
             boolean fenced,
@@ -109,7 +111,8 @@ public record NodeCondition(
         return isClean() && !shuttingDown && !standby() && !maintenance;
     }
 
-    /// Returns the condition after the node has turned out to be unreachable.
+    /// Returns the condition after the node has turned out to be unreachable. An earlier demand for fencing is kept,
+    /// unless it allowed an evacuation, which is no longer possible.
     ///
     /// @param reset whether the node's VM, container or connection resource must be restarted
     public NodeCondition lost(FencingDemand demand, boolean reset) {
@@ -125,11 +128,13 @@ public record NodeCondition(
         return with(state, shuttingDown, contact.toBeReset(), fencing);
     }
 
-    /// A node that was never seen no longer counts as unclean once its connection is planned to be up.
+    /// Returns the condition of a remote node whose connection is planned to be up: it is online. If it was unclean only
+    /// because it was never seen, it is now clean.
     public NodeCondition toBeConnected() {
         return with(State.of(true, unclean() && contact.seen()), shuttingDown, contact, fencing);
     }
 
+    /// Returns the condition of a remote node whose connection is planned to stop: it counts as shutting down.
     public NodeCondition toBeDisconnected() {
         return with(state, true, contact, fencing);
     }

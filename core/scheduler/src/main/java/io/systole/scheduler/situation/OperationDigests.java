@@ -34,6 +34,7 @@ public final class OperationDigests {
         RESTART,
         /// The entry has no digest.
         UNKNOWN,
+        /// Only parameters outside the restart digest have changed, or the entry has no restart digest.
         DIFFERS
     }
 
@@ -66,11 +67,13 @@ public final class OperationDigests {
         }
     }
 
+    /// Identifies an operation on a node, by the indexes of the node and the resource.
     private record Key(int node, int resource, TaskName task, Interval interval) {}
 
     /// Replaces the recorded restart digest of an operation that must be run again. Equal to no real digest.
     private static final String NEVER_EQUAL = "calculated-failure-timeout";
 
+    /// The parameters that count as secrets if no history entry lists them.
     private static final List<String> USUAL_SECRETS = List.of("passwd", "password", "user");
     private static final Set<String> FENCE_PARAMETERS =
             Set.of(
@@ -111,6 +114,7 @@ public final class OperationDigests {
         var recorded = entry.attribute("op-digest");
         if (recorded.isEmpty()) return Comparison.UNKNOWN;
         if (now.full.matches(recorded.get())) return Comparison.SAME;
+        // As in Pacemaker, a one-time operation with parameters of its own needs a restart.
         return !entry.interval().isRecurring() && now.content.hasOwnParameters()
                 ? Comparison.RESTART
                 : Comparison.DIFFERS;
@@ -185,7 +189,7 @@ public final class OperationDigests {
             if (interval.isRecurring()) all.put(ParameterDigest.TIMEOUT, timeout(task, interval));
         }
 
-        /// The container may be assigned to another host in the next plan.
+        /// Whether this was calculated for another host. The container may be assigned to a different one in each plan.
         private boolean isForOtherAddress(Optional<String> other) {
             return address.isPresent() && other.isPresent() && !address.equals(other);
         }
@@ -222,7 +226,7 @@ public final class OperationDigests {
 
         /// @param full the digest of all parameters, which is usually the result
         Either secure(Optional<HistoryEntry> entry, Either full) {
-            boolean old = isOld(entry);
+            boolean old = hasOldSecureDigest(entry);
             var secrets = secrets(entry);
             if (!old && Collections.disjoint(secrets, all.keySet())) return full;
             var kept = new TreeMap<String, String>(old ? onlyParameters() : all);
@@ -249,7 +253,8 @@ public final class OperationDigests {
         }
     }
 
-    private boolean isOld(Optional<HistoryEntry> entry) {
+    /// Whether the entry was written before feature set 3.16, which changed what the secure digest covers.
+    private boolean hasOldSecureDigest(Optional<HistoryEntry> entry) {
         return entry.flatMap(it -> it.attribute("crm_feature_set"))
                 .or(() -> inventoryBuilder.cib().featureSet())
                 .filter(version -> isBefore(version, 3, 16))

@@ -52,6 +52,9 @@ public record OperationHistory(
                     boolean runs =
                             entry.exitCode() == ExitCode.OK
                                     || entry.exitCode() == ExitCode.PROMOTED;
+                    // The first such monitor since the last stop counts. A check of changed
+                    // parameters is made only on a running resource, so it counts whatever its
+                    // result.
                     if ((runs || ChangeMonitor.isResult(entry)) && seenRunning <= stop)
                         seenRunning = i;
                 }
@@ -69,7 +72,8 @@ public record OperationHistory(
                 rescheduled.isEmpty() ? Set.of() : rescheduled);
     }
 
-    /// Returns the entries since the last start on this node; empty if the resource was stopped after that.
+    /// Returns the entries since the last start on this node or, if the resource was stopped after that, those after the
+    /// stop.
     public List<HistoryEntry> sinceStart() {
         int from = Math.max(startIndex, startIndex < stopIndex ? stopIndex + 1 : 0);
         return from == 0

@@ -34,6 +34,8 @@ import java.util.Set;
 /// @param pending        an operation in progress (never a probe)
 /// @param historyId      the name of this instance in the histories, if it is different
 /// @param lock           shutdown lock
+/// @param change         what a change of its parameters has led to
+/// @param health         the state of the service inside a VM
 public record ResourceActivity(
         Role role,
         Role requestedRole,
@@ -59,6 +61,7 @@ public record ResourceActivity(
     ///
     /// @param isKept   the resource kept running, and has not been started since
     /// @param isMissed the agent can't find the resource with the new parameters
+    /// @param doubt    present while the check of the new parameters (`on-change=keep`) has no clear result
     public record Change(boolean isKept, boolean isMissed, Optional<InconclusiveChange> doubt) {}
 
     public record Pending(TaskName task, Node node) {}
@@ -76,6 +79,7 @@ public record ResourceActivity(
         return migration().isInDoubt();
     }
 
+    /// Returns the migration if it is half done: `migrate_to` has succeeded, and `migrate_from` is due or pending.
     public Optional<MigrationState.AwaitingArrival> halfDone() {
         return migration() instanceof MigrationState.AwaitingArrival it
                 ? Optional.of(it)

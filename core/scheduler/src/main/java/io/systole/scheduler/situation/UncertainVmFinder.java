@@ -33,6 +33,7 @@ public final class UncertainVmFinder {
         this.resource = resource;
     }
 
+    /// Returns the description if the resource is in doubt, after a migration or after a change of its parameters.
     public static Optional<UncertainVm> of(Situation situation, Primitive resource) {
         var finder = new UncertainVmFinder(situation, resource);
         var activity = situation.of(resource);
@@ -63,20 +64,23 @@ public final class UncertainVmFinder {
         MigrationState state = activity.migration();
         List<Node> hosts = reports.stream().map(RunningReport::host).toList();
         boolean isHidden = reports.stream().anyMatch(it -> it.fact().isHidden());
+        // A report on one host is expected during a migration, or where the histories show the VM.
+        // It is not if the guest is hidden from its agent.
         boolean isExplained =
                 state.route().isPresent()
                         || state.isInDoubt()
                         || (!isHidden && activity.active().containsAll(hosts));
         if (hosts.size() == 1 && isExplained && !(state instanceof MigrationState.Stray))
             return Optional.empty();
-        // Nothing monitors a VM in maintenance mode, so it may have been migrated by hand.
+        // If the histories show the VM on another host, it runs twice. But nothing monitors a VM in
+        // maintenance mode, so that one may have been migrated by hand.
         Optional<NodeName> recorded =
                 situation
                         .currentNode(vm)
                         .filter(it -> hosts.size() == 1 && !hosts.contains(it))
                         .filter(_ -> !activity.failed() && !activity.maintenance())
                         .map(Node::name);
-        String stop =
+        String stopCommand =
                 GuestKind.of(vm.agent(), situation.parameters(vm, Optional.of(hosts.getFirst())))
                         .orElseThrow()
                         .tool()
@@ -87,9 +91,10 @@ public final class UncertainVmFinder {
                         hosts.stream().map(Node::name).toList(),
                         recorded,
                         isHidden,
-                        stop));
+                        stopCommand));
     }
 
+    /// Returns the migration that has blocked the resource (`on-fail=block`); empty if another operation has failed, too.
     public static Optional<BlockedMigration> blockedMigration(
             Situation situation, Primitive resource) {
         if (!situation.of(resource).blocked()) return Optional.empty();
@@ -111,6 +116,7 @@ public final class UncertainVmFinder {
                 .findFirst();
     }
 
+    /// Describes a VM that has left its source, but that the agent on the target can't look for.
     private UncertainVm unseen(MigrationState.Unseen state) {
         Optional<String> cause =
                 situation.failedOperations().stream()
@@ -184,6 +190,7 @@ public final class UncertainVmFinder {
         return uncertainVm(state.host(), state.describe(), Optional.empty(), remedy, remedy, true);
     }
 
+    /// Describes a VM that keeps running although its agent can't confirm its changed parameters.
     private UncertainVm changed(InconclusiveChange doubt, Node node) {
         String repair = "correct the parameters or the file they name";
         return uncertainVm(
