@@ -46,7 +46,9 @@ public record AgentName(String standard, String provider, String type) {
         return isOcf() && (type.equals("VirtualDomain") || type.equals("Xen"));
     }
 
-    /// Whether the agent is known to have no live migration, like the agents of addresses, file systems and daemons.
+    /// Whether the agent is known to have no live migration, like the agents of addresses, file systems and daemons. Only
+    /// OCF agents can migrate. Of the well-known providers' agents, only those for VMs and the test agent `Dummy` are
+    /// assumed to.
     public boolean neverMigrates() {
         return !isOcf()
                 || (provider.matches("heartbeat|linbit|suse")
@@ -84,6 +86,7 @@ public record AgentName(String standard, String provider, String type) {
         return isOcf() || isFenceDevice();
     }
 
+    /// Whether the agent may be used in a promotable clone. The same standards qualify as for unique clones.
     public boolean supportsPromotion() {
         return supportsUniqueClones();
     }

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /// They are shown to operators as advice. A command is empty if its tool can't make the change.
 public record Commands(String systole, String pcs, String crmsh, String pacemaker) {
     public static final Commands NONE = new Commands("", "", "", "");
-    private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
-    private static final Pattern PLACE = Pattern.compile("\\{(\\d)}");
+    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+=:,./-]+");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
 
     public static Commands metaAttribute(String resource, String name, String value) {
         return new Commands(
@@ -49,7 +49,8 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
 
     /// Puts the values in place of `{0}`, `{1}` …, and quotes each word that needs it.
     public Commands with(Object... values) {
-        // crmsh splits its arguments once more, and stumbles over the quotes in them.
+        // crmsh splits its arguments once more, and misreads quotes and backslashes in them. No
+        // crmsh command is offered in that case.
         String crm = fill(crmsh, values);
         return new Commands(
                 fill(systole, values),
@@ -62,7 +63,7 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
         if (template.isEmpty()) return "";
         return Stream.of(template.split(" "))
                 .map(word ->
-                        PLACE.matcher(word)
+                        PLACEHOLDER.matcher(word)
                                 .replaceAll(place ->
                                         Matcher.quoteReplacement(
                                                 values[Integer.parseInt(place.group(1))]
@@ -73,7 +74,7 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
 
     /// Returns the text as one word of a shell command.
     public static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        return NEEDS_NO_QUOTES.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /// Returns the tool's command. If the tool has none, returns Systole's command, or else that of Pacemaker's tools.

@@ -32,6 +32,8 @@ public final class ExitCode {
             case NOT_RUNNING -> "Not running";
             case PROMOTED -> "Promoted";
             case FAILED_PROMOTED -> "Failed in promoted role";
+            // These are not OCF codes, but general exit codes for which Pacemaker has a
+            // description.
             case 64 -> "Incorrect usage";
             case 65 -> "Invalid data given";
             case 66 -> "Input file not available";

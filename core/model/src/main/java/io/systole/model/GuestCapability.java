@@ -1,6 +1,7 @@
 package io.systole.model;
 
-/// Something that Systole can do for a VM only under some hypervisors. [GuestKind] says under which.
+/// Something that Systole can do for a VM only under some hypervisors. [GuestKind] lists the capabilities of each
+/// hypervisor. The constants are ordered by how much their absence matters, the most serious first.
 public enum GuestCapability {
     TIMEOUT(
             "a migration ends at its timeout",
@@ -16,7 +17,7 @@ public enum GuestCapability {
     MEASURED_PAUSE(
             "the final pause of a migration is measured",
             "The pause of a migration is not measured."),
-    /// By the hypervisor or by Systole.
+    /// Either the hypervisor or Systole removes the leftover.
     REMOVED_LEFTOVERS(
             "the leftover of a failed migration is removed",
             "A failed migration may leave a domain on its target."),
@@ -52,7 +53,7 @@ public enum GuestCapability {
         return feature;
     }
 
-    /// Returns what its absence means to an operator, as a sentence.
+    /// Returns a sentence that tells an operator what it means to lack this capability.
     public String consequence() {
         return consequence;
     }

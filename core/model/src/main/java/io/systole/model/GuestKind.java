@@ -72,7 +72,9 @@ public enum GuestKind {
     @SuppressWarnings("ImmutableEnumChecker") // unmodifiable
     private final List<GuestCapability> needless;
 
-    /// @param needless what has no meaning here: Xen ends each migration after five rounds, and keeps no state files
+    /// @param capabilities what Systole can do under this hypervisor
+    /// @param needless the capabilities that have no meaning under this hypervisor, and so don't count as lacking. Xen
+    ///     ends each migration after five rounds of copying, and keeps no state files
     GuestKind(
             String label,
             String agent,
@@ -86,7 +88,8 @@ public enum GuestKind {
         this.needless = needless;
     }
 
-    /// Returns empty unless the agent is `VirtualDomain` or `Xen`.
+    /// Returns the kind of a resource with this agent and these parameters; empty unless the agent is `VirtualDomain` or
+    /// `Xen`.
     public static Optional<GuestKind> of(AgentName agent, Map<String, String> parameters) {
         if (!agent.isLibvirtOrXen()) return Optional.empty();
         return Optional.of(
@@ -95,14 +98,14 @@ public enum GuestKind {
                         : ofLibvirt(parameters.getOrDefault("hypervisor", "")));
     }
 
-    /// @param uri empty for libvirt's default, which is taken to be QEMU
+    /// Returns the kind for a connection URI of libvirt. An empty URI means libvirt's default, which is taken to be QEMU.
     public static GuestKind ofLibvirt(String uri) {
         if (uri.isEmpty() || uri.matches("qemu(\\+unix)?:///system")) return QEMU;
         return uri.matches("xen(\\+unix)?:///(system)?") ? XEN_LIBVIRT : OTHER;
     }
 
-    /// Returns the hypervisor that starts a guest at boot because of this file, or has saved a guest to it. libvirt's default is
-    /// taken for any other path.
+    /// Returns the kind of hypervisor that owns an autostart file or a saved image, judging by the file's path. Any unknown
+    /// path counts as QEMU, which is libvirt's default.
     public static GuestKind ofFile(String file) {
         if (file.matches("(?s)/(etc|var/lib)/xen/.*")) return XL;
         return file.startsWith("/etc/libvirt/libxl/") ? XEN_LIBVIRT : QEMU;
@@ -116,7 +119,7 @@ public enum GuestKind {
         return Optional.of(defined).filter(it -> !it.isEmpty());
     }
 
-    /// Returns whether a migration is refused as unsafe if libvirt does not take a disk's storage for shared.
+    /// Returns whether libvirt refuses a migration as unsafe unless it recognizes the storage of each disk as shared.
     public boolean refusesUnsharedDisks() {
         return false;
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /// The [GuestCapability]s that the VMs of one hypervisor lack, for `systole add` and `systole doctor`.
 public record GuestLimits(GuestKind kind, List<String> vms) {
-    /// Returns one for each hypervisor of these VMs that lacks anything.
+    /// Groups the VMs by their hypervisor, and leaves out the hypervisors that lack no capability.
     public static List<GuestLimits> of(
             List<String> vms, Function<String, Optional<GuestKind>> kinds) {
         return Stream.of(GuestKind.values())

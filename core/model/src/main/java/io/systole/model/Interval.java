@@ -8,6 +8,7 @@ import java.util.Optional;
 /// once.
 public record Interval(long millis) {
     public static final Interval ONCE = new Interval(0);
+    /// Pacemaker keeps an interval as an unsigned 32-bit number.
     private static final long MAX_MILLIS = 0xFFFF_FFFFL;
 
     public boolean isRecurring() {
@@ -26,8 +27,8 @@ public record Interval(long millis) {
                 .map(millis -> new Interval(Math.min(millis, MAX_MILLIS)));
     }
 
-    /// Reads a timeout: like an interval, but without the ISO form. It is 20 s if the text can't be read or is
-    /// not positive.
+    /// Reads a timeout: like an interval, but without the ISO form. If the text can't be read or is not positive,
+    /// the result is Pacemaker's default of 20 s.
     public static Duration timeout(String text) {
         long millis = NumberWithUnit.millis(text).filter(m -> m > 0).orElse(20_000L);
         return Duration.ofMillis(Math.min(millis, Integer.MAX_VALUE));
@@ -60,6 +61,8 @@ public record Interval(long millis) {
         return Duration.ofMillis(millis);
     }
 
+    /// Parses a number with an optional unit, as leniently as Pacemaker does. A fraction is ignored, only the beginning of
+    /// the unit counts (`5min` is `5m`), and a number without a unit means seconds.
     private static final class NumberWithUnit {
         static Optional<Long> millis(String text) {
             var number = LenientParser.integer(text);
@@ -80,6 +83,7 @@ public record Interval(long millis) {
             return Optional.empty();
         }
 
+        /// Multiplies, and returns the largest or smallest `long` if the product overflows.
         private static long times(long value, long factor) {
             long high = Math.multiplyHigh(value, factor);
             long low = value * factor;
@@ -92,12 +96,12 @@ public record Interval(long millis) {
     private static final class IsoDuration {
         static Optional<Long> seconds(String text) {
             long total = 0;
-            boolean time = false;
+            boolean afterT = false;
             int at = 1;
-            boolean any = false;
+            boolean hasPart = false;
             while (at < text.length()) {
                 if (text.charAt(at) == 'T') {
-                    time = true;
+                    afterT = true;
                     at++;
                     continue;
                 }
@@ -105,23 +109,23 @@ public record Interval(long millis) {
                 while (at < text.length() && Character.isDigit(text.charAt(at))) at++;
                 if (at == from || at == text.length()) return Optional.empty();
                 long number = LenientParser.integer(text.substring(from, at)).orElse(0);
-                long unit = unit(text.charAt(at), time);
+                long unit = unit(text.charAt(at), afterT);
                 if (unit == 0) return Optional.empty();
                 total += Math.min(number, 1L << 32) * unit;
-                any = true;
+                hasPart = true;
                 at++;
             }
-            return any ? Optional.of(total) : Optional.empty();
+            return hasPart ? Optional.of(total) : Optional.empty();
         }
 
         /// Returns the seconds in a unit, or 0 if there is no such unit. Hours and seconds need no `T` before them, because
         /// `P30S` is common and unambiguous.
-        private static long unit(char letter, boolean time) {
+        private static long unit(char letter, boolean afterT) {
             return switch (letter) {
-                case 'Y' -> time ? 0 : 365L * 86_400;
-                case 'M' -> time ? 60 : 30L * 86_400;
-                case 'W' -> time ? 0 : 7L * 86_400;
-                case 'D' -> time ? 0 : 86_400;
+                case 'Y' -> afterT ? 0 : 365L * 86_400;
+                case 'M' -> afterT ? 60 : 30L * 86_400;
+                case 'W' -> afterT ? 0 : 7L * 86_400;
+                case 'D' -> afterT ? 0 : 86_400;
                 case 'H' -> 3_600;
                 case 'S' -> 1;
                 default -> 0;

@@ -45,6 +45,7 @@ public record Limits(int bytes) {
         return upTo(20 * MB, heap / 32);
     }
 
+    /// Returns the share of the heap, rounded down to whole megabytes, but at least 1 MB and at most `most` bytes.
     private static Limits upTo(int most, long share) {
         return new Limits(Math.clamp(share / MB * MB, MB, most));
     }

@@ -15,14 +15,14 @@ public final class NameList {
 
     /// Joins the names, and abbreviates the list only if it has more than `most`.
     public static String and(Collection<?> things, int most) {
-        return of(things, "and", most);
+        return join(things, "and", most);
     }
 
     public static String or(Collection<?> things) {
-        return of(things, "or", MOST);
+        return join(things, "or", MOST);
     }
 
-    private static String of(Collection<?> things, String conjunction, int most) {
+    private static String join(Collection<?> things, String conjunction, int most) {
         List<String> names = things.stream().map(Object::toString).toList();
         if (names.size() < 2) return String.join("", names);
         int listed = Math.min(names.size(), most) - 1;

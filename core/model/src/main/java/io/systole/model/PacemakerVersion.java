@@ -16,6 +16,7 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
     public static final PacemakerVersion NEWEST =
             new PacemakerVersion(Version.parse("3.0.2"), false);
 
+    /// Maps the cluster options that were renamed after 3.0.1 from their new name to their old one.
     private static final Map<String, String> OLD_OPTION_NAMES =
             Map.of(
                     "fencing-enabled", "stonith-enabled",
@@ -75,10 +76,12 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
         return release.below(V3);
     }
 
+    /// Whether the release supports the meta-attribute `restart-type`.
     public boolean obeysRestartType() {
         return release.below(V3);
     }
 
+    /// Returns the default of the cluster option `concurrent-fencing`.
     public boolean fencesConcurrentlyByDefault() {
         return concurrentFencingBuiltIn || !release.below(V3);
     }

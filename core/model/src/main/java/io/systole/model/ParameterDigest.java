@@ -13,8 +13,8 @@ import java.util.function.BiConsumer;
 
 /// Computes the digest of the parameters that an operation ran with (`op-digest`), which reveals later parameter changes.
 ///
-/// MD5, in lower-case hex, of a space, an element `parameters` with its attributes sorted by name, and a line
-/// feed.
+/// The digest must equal the one that Pacemaker records, so the hashed text is fixed: a space, an XML element `parameters`
+/// with its attributes sorted by name, and a line feed. The digest is the MD5 of that text, in lower-case hex.
 public final class ParameterDigest {
     private static final String META_PREFIX = "CRM_meta_";
 
@@ -69,7 +69,8 @@ public final class ParameterDigest {
     public static Either either(NavigableMap<String, String> parameters) {
         String text = text(parameters, XmlText::appendEscaped);
         String digest = md5(text);
-        // Both rules differ only in apostrophes, and in what the present one escapes.
+        // The second digest is rarely needed. The two rules differ only in apostrophes, and in
+        // characters that the current rule escapes, which leaves an ampersand in the text.
         boolean mayDiffer = text.indexOf('&') >= 0 || text.indexOf('\'') >= 0;
         return new Either(
                 digest, mayDiffer ? md5(text(parameters, XmlText::appendOldEscaped)) : digest);

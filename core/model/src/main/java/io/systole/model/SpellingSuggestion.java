@@ -25,6 +25,8 @@ public final class SpellingSuggestion {
         return nearest(misspelled).map("Maybe you mean '%s'."::formatted).orElse("");
     }
 
+    /// Returns the known name that is most similar, if any is similar enough. Each call counts towards [#MAX_GUESSES];
+    /// after that the result is always empty.
     public Optional<String> nearest(String misspelled) {
         if (guesses++ >= MAX_GUESSES) return Optional.empty();
         String nearest = null;
@@ -50,25 +52,25 @@ public final class SpellingSuggestion {
 
     /// Returns the edit distance: the number of letters that are added, missing, wrong or swapped with their neighbour.
     static int editDistance(String a, String b) {
-        int[] before = new int[b.length() + 1];
+        int[] twoAbove = new int[b.length() + 1];
         int[] above = new int[b.length() + 1];
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) row[j] = j;
         for (int i = 1; i <= a.length(); i++) {
-            int[] oldest = before;
-            before = above;
+            int[] oldest = twoAbove;
+            twoAbove = above;
             above = row;
             row = oldest;
             row[0] = i;
             for (int j = 1; j <= b.length(); j++) {
-                int other = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
-                row[j] = Math.min(above[j - 1] + other, Math.min(above[j], row[j - 1]) + 1);
+                int substitution = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
+                row[j] = Math.min(above[j - 1] + substitution, Math.min(above[j], row[j - 1]) + 1);
                 boolean swapped =
                         i > 1
                                 && j > 1
                                 && a.charAt(i - 1) == b.charAt(j - 2)
                                 && a.charAt(i - 2) == b.charAt(j - 1);
-                if (swapped) row[j] = Math.min(row[j], before[j - 2] + 1);
+                if (swapped) row[j] = Math.min(row[j], twoAbove[j - 2] + 1);
             }
         }
         return row[b.length()];

@@ -60,19 +60,27 @@ public record StepNumber(int number, Note note) {
             }
         }
 
+        /// The note of a live migration that `continuity` has planned, and of the probes that follow its failure.
+        ///
+        /// @param inARow how many migrations to the target have failed in a row, including this one if it fails
         record MigrationFailures(int inARow) implements Note {}
 
+        /// The note of the monitor that checks a resource after its live migration, at this OCF check level.
         record ArrivalCheck(int level) implements Note {}
 
+        /// The note of a monitor that checks whether a resource still runs with its changed parameters (`on-change=keep`).
+        ///
         /// @param question the number of the check, from 1; 0 if the step only passes the new parameters to the host
         record ChangeCheck(int question) implements Note {}
 
+        /// The note of a probe that is repeated because another host has lost its history.
         record RepeatedProbe() implements Note {}
 
         Note NONE = new None();
     }
 
-    /// Returns the note in the step number of a recurring operation.
+    /// Returns the note in the step number of a recurring operation. Monitor retries use the same range of numbers as
+    /// migration failures, so [#noteIn] alone would mistake one for the other.
     public static Note noteInRecurring(long written) {
         Note note = noteIn(written);
         if (note instanceof Note.MigrationFailures(int code)) return Note.MonitorRetry.of(code);
@@ -99,10 +107,12 @@ public record StepNumber(int number, Note note) {
         return new StepNumber(number + KEPT, note);
     }
 
+    /// Whether a recorded step number has the mark that [#kept] adds.
     public static boolean isKept(long written) {
         return written % NOTE_UNIT >= KEPT;
     }
 
+    /// Returns the note in the recorded step number of an operation that does not recur.
     public static Note noteIn(long written) {
         if (written < NOTE_UNIT || written > Integer.MAX_VALUE) return Note.NONE;
         if (written >= REPEATED_PROBE) return new Note.RepeatedProbe();

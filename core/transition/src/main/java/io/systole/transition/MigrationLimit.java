@@ -20,6 +20,7 @@ public final class MigrationLimit {
     /// Identifies a migration. Clone instances may have the same id, but then they leave different nodes.
     private record MigratingResource(String resource, Route route) {}
 
+    /// The limit for each node; 0 means no limit.
     private final int perNode;
     private final Map<MigratingResource, Route> underWay = new LinkedHashMap<>();
 
@@ -55,6 +56,8 @@ public final class MigrationLimit {
                         route -> underWay.put(new MigratingResource(resource(step), route), route));
     }
 
+    /// Records the end of a step. A migration stops counting when its `migrate_from` has ended, or its `migrate_to` has
+    /// failed.
     public void ended(Step step, boolean succeeded) {
         boolean isOver =
                 step.operation().equals(Task.MIGRATE_FROM)

@@ -29,11 +29,14 @@ public final class TransitionRun {
     }
 
     private final List<Synapse> synapses;
+    /// Maps the id of a step to its index in [#synapses]. The arrays and sets below use that index.
     private final Map<Integer, Integer> positions = new HashMap<>();
     private final State[] states;
     private final int[] missingInputs;
+    /// For each step, the steps that wait for it.
     private final List<List<Integer>> waiters = new ArrayList<>();
     private final BitSet ready = new BitSet();
+    /// The index after the step that was handed out last.
     private int cursor;
     private int waiting;
     private int inFlight;
@@ -103,19 +106,20 @@ public final class TransitionRun {
     /// Records that the step has succeeded. A second result of the same step is ignored.
     public void confirm(int stepId) {
         int at = position(stepId);
-        if (settle(at, State.CONFIRMED)) for (int waiter : waiters.get(at)) removeInput(waiter);
+        if (recordOutcome(at, State.CONFIRMED)) for (int waiter : waiters.get(at)) removeInput(waiter);
     }
 
     /// Records that the step has failed, which aborts the run. Steps of highest priority no longer wait for the failed step,
     /// because they report the end of an attempt, not its success.
     public void fail(int stepId) {
         int at = position(stepId);
-        if (!settle(at, State.FAILED)) return;
+        if (!recordOutcome(at, State.FAILED)) return;
         abort();
         for (int waiter : waiters.get(at)) if (hasHighestPriority(waiter)) removeInput(waiter);
     }
 
-    private boolean settle(int at, State outcome) {
+    /// Records the result of a step. Returns false, and changes nothing, if the step already has one.
+    private boolean recordOutcome(int at, State outcome) {
         switch (states[at]) {
             case CONFIRMED, FAILED -> {
                 return false;

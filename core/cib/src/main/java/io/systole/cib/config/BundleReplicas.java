@@ -9,8 +9,9 @@ import java.util.Optional;
 
 /// The number and IP addresses of a bundle's replicas, with defaults applied.
 ///
-/// @param wanted    requested number of replicas
-/// @param count     actual number of replicas
+/// @param promotedMax how many replicas may be promoted
+/// @param wanted    the configured number of replicas. It defaults to `promotedMax`, or to 1 if that is 0
+/// @param count     the number that is used: `wanted`, but at most [BundleDefinition#MAX_REPLICAS]
 /// @param addresses the IP addresses, from replica 0 on; there may be fewer addresses than replicas
 public record BundleReplicas(int promotedMax, int wanted, int count, List<String> addresses) {
 
@@ -41,7 +42,8 @@ public record BundleReplicas(int promotedMax, int wanted, int count, List<String
         return List.copyOf(addresses);
     }
 
-    /// Returns the next IPv4 address; empty after the last one of a range, or if this is not an IPv4 address.
+    /// Returns the next IPv4 address. As in Pacemaker, `x.y.0.254` is followed by `x.y.1.1`, and the range ends at
+    /// `x.y.254.254`. Empty after that, or if the text is not an IPv4 address.
     private static Optional<String> after(String address) {
         String[] parts = address.split("\\.", -1);
         if (parts.length != 4) return Optional.empty();

@@ -12,7 +12,7 @@ import java.util.Map;
 ///
 /// Entries that are already in the table are kept. So fill the table from the source of highest precedence (such as the
 /// resource) to the lowest (such as the defaults). The value `#default` removes a name again, even if a source of higher
-/// precedence has set it.
+/// precedence has set it. All these rules are Pacemaker's.
 public final class NameValueTable {
     private static final Comparator<NameValueBlock> BY_SCORE =
             Comparator.comparing(NameValueBlock::score).reversed();
@@ -22,6 +22,7 @@ public final class NameValueTable {
 
     public static void fill(
             Map<String, String> table, List<NameValueBlock> blocks, RuleContext context) {
+        // This is the usual case, which needs no sorted copy.
         if (haveEqualScores(blocks)) {
             for (int i = blocks.size() - 1; i >= 0; i--) add(table, blocks.get(i), context);
         } else {

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 public final class RemoteNodes {
     private RemoteNodes() {}
 
+    /// Returns the remote nodes. Connections with the meta-attribute `internal_rsc` are skipped, because Pacemaker has
+    /// generated them for guest nodes.
     public static List<NodeName> in(Element cib) {
         return cib.children("configuration")
                 .flatMap(it -> it.children("resources"))

@@ -24,6 +24,8 @@ public record RequestedLocation(String id, Kind kind, NodeName node, Optional<In
         MOVE
     }
 
+    /// Recognizes such a constraint by its id, `cli-prefer-RESOURCE` or `cli-ban-RESOURCE-on-NODE`, and returns empty for
+    /// any other. If the constraint has a rule, the node and the expiry are taken from the conditions of that rule.
     public static Optional<RequestedLocation> of(ConstraintDefinition.LocationDefinition location) {
         String resource = location.attribute("rsc", "");
         boolean isBan = location.id().startsWith(BAN + resource + "-on-");

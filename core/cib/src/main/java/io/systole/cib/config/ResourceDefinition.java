@@ -45,7 +45,8 @@ public sealed interface ResourceDefinition extends Attributed {
                     attribute("class", ""), attribute("provider", ""), attribute("type", ""));
         }
 
-        /// Whether its agent sets this utilization attribute of the node on which it runs.
+        /// Whether the resource sets this utilization attribute of the node on which it runs. The agent `NodeUtilization`
+        /// does so for three attributes, unless a parameter such as `utilization_cpu=false` turns that off.
         public boolean writesCapacity(String name) {
             return agent().type().equals("NodeUtilization")
                     && List.of("cpu", "host_memory", "hv_memory").contains(name)

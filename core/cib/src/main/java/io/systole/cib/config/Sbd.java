@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public enum Sbd {
     NONE,
 
-    /// A host keeps running as long as it can read most of the disks.
+    /// SBD has shared disks. A host keeps running as long as it can read a majority of them.
     WITH_DISK,
 
     /// A host resets within seconds when it has no quorum, or when Pacemaker's own library calls it unclean, pending or
@@ -26,7 +26,8 @@ public enum Sbd {
                         .filter(it -> it.attribute("name", "").equals("have-watchdog"))
                         .anyMatch(it -> LenientParser.isTrue(it.attribute("value", "")));
         if (!runs) return NONE;
-        List<String> disks =
+        // These ids include templates, which count only if a primitive uses them.
+        List<String> diskDevices =
                 section(cib, "resources")
                         .filter(it -> it.attribute("class", "").equals("stonith"))
                         .filter(it -> DISK_AGENTS.contains(it.attribute("type", "")))
@@ -35,7 +36,7 @@ public enum Sbd {
         boolean hasDisk =
                 section(cib, "resources")
                         .filter(it -> it.is("primitive"))
-                        .anyMatch(it -> disks.contains(it.attribute("template", it.id())));
+                        .anyMatch(it -> diskDevices.contains(it.attribute("template", it.id())));
         return hasDisk ? WITH_DISK : WATCHDOG_ONLY;
     }
 

@@ -49,6 +49,7 @@ record ElementPath(List<Step> steps) {
         return place;
     }
 
+    /// Like [#find], but throws if there is no such element.
     PatchedElement in(PatchedElement root) throws PatchMismatchException {
         return find(root).orElseThrow(() -> new PatchMismatchException("there is no " + this));
     }

@@ -45,7 +45,8 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
         try {
             for (Element change : diff.children())
                 if (change.is("change")) apply(change, root, insertions);
-            // A position counts the elements that are inserted before it.
+            // A position refers to the finished list of children, so the elements are inserted in
+            // ascending order.
             insertions.sort(Comparator.comparingInt(Insertion::position));
             for (Insertion insertion : insertions) {
                 insertion.parent().remove(insertion.element());
@@ -66,8 +67,9 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
                     throw new PatchMismatchException("nothing to create in " + path);
                 PatchedElement parent = path.in(root);
                 Element created = change.children().getFirst();
-                // When a patch creates an equal comment elsewhere, Pacemaker may omit the
-                // deletion of the old comment.
+                // When a patch creates an equal comment elsewhere, Pacemaker may omit the deletion
+                // of the old comment. The copy would then have the comment twice, and wrong
+                // positions.
                 if (parent.hasComment(created))
                     throw new PatchMismatchException("the same comment once more in " + path);
                 insertions.add(
@@ -85,6 +87,8 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
             case "move" -> {
                 PatchedElement moved = path.in(root);
                 PatchedElement parent = path.parent().in(root);
+                // The element waits at the end of its parent until the insertions are made. There
+                // it shifts no position, and later changes can still find it.
                 parent.remove(moved);
                 parent.add(moved);
                 insertions.add(new Insertion(parent, position(change), moved));
@@ -95,6 +99,7 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
         }
     }
 
+    /// Deletes an element, and ignores one that is already gone. A comment has no id, so it is identified by its position.
     private static void delete(Element change, ElementPath path, PatchedElement root)
             throws PatchMismatchException {
         Optional<PatchedElement> parent = path.parent().find(root);

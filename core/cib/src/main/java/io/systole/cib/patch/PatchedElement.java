@@ -80,6 +80,7 @@ final class PatchedElement {
         children().remove(position);
     }
 
+    /// Returns the immutable element with all changes applied.
     Element freeze() {
         if (children == null) return element;
         var frozen = new ArrayList<Element>(children.size());

@@ -15,6 +15,10 @@ import java.util.Optional;
 
 /// Evaluates a `date_expression` of a rule: whether the current time is before, after or between given dates, or matches a
 /// specification such as "weekdays from 9 to 17". The condition fails if a date can't be read.
+///
+/// Comparisons with a date also report to [RuleContext#changes] when their result will change, so that the scheduler is
+/// called again at that time. As in Pacemaker, a `date_spec` reports no such time, and a `date_spec` or `duration` without
+/// an id makes the condition fail.
 final class DateExpression {
     private record Field(String name, TemporalField field) {}
 
@@ -96,7 +100,8 @@ final class DateExpression {
         return text == null ? Optional.empty() : RuleDateParser.parse(text, now);
     }
 
-    /// Adds a duration, its largest unit first. A sum of 24:00:00 is carried to the next day.
+    /// Adds a duration, its largest unit first; empty if the duration is invalid. The amounts are clamped, so that the
+    /// result stays within the range of [LocalDateTime].
     private static Optional<Instant> plus(Instant start, Map<String, String> duration) {
         if (duration.getOrDefault("id", "").isEmpty()) return Optional.empty();
         var time = LocalDateTime.ofInstant(start, ZoneOffset.UTC);
@@ -128,7 +133,7 @@ final class DateExpression {
         };
     }
 
-    /// Keeps the day *of the year*: one year after 2024-03-01 is 2025-03-02.
+    /// Adds years as Pacemaker does, which keeps the day *of the year*: one year after 2024-03-01 is 2025-03-02.
     private static LocalDateTime plusYears(LocalDateTime time, long years) {
         int day = time.getDayOfYear();
         var sameMonth = time.withDayOfMonth(1).plusYears(years);

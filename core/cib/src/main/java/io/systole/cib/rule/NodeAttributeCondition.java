@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A missing value differs from any other, and two missing values are equal, so `ne` passes if only the
 /// attribute is missing. `lt`, `lte`, `gt` and `gte` fail if either is missing. Without a node in the context,
-/// all attributes are missing.
+/// all attributes are missing. An invalid expression fails, such as `defined` with a `value`. All this is as in Pacemaker.
 final class NodeAttributeCondition {
     private static final Pattern SUBMATCH = Pattern.compile("%([0-9])");
     private static final Pattern DECIMAL =
@@ -140,6 +140,8 @@ final class NodeAttributeCondition {
         NUMBER,
         VERSION;
 
+        /// Returns the type that the attribute `type` names; empty if it is invalid. Without that attribute, `eq` and `ne`
+        /// compare strings. The other operators compare decimal numbers if either value has a dot, and integers otherwise.
         static Optional<Type> of(
                 @Nullable String word,
                 Operator operator,
@@ -158,6 +160,7 @@ final class NodeAttributeCondition {
             };
         }
 
+        /// Compares two values. Values that should be numbers but are not are compared as strings.
         int compare(String actual, String reference) {
             return switch (this) {
                 case STRING -> actual.compareToIgnoreCase(reference);

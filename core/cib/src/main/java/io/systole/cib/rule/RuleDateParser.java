@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// Without an offset it is in UTC, which all hosts of a cluster are assumed to use. A time without a date is
 /// today.
 public final class RuleDateParser {
+    /// The first letter of a group names the ISO 8601 form: `c` is compact (`20240301`), `o` is ordinal (`2024-061`), and
+    /// `w` is a week date (`2024-W09-5`).
     private static final Pattern FORM =
             Pattern.compile(
                     "(?<date>"
@@ -44,7 +46,7 @@ public final class RuleDateParser {
                     form.group("date") == null
                             ? LocalDate.ofInstant(now, ZoneOffset.UTC)
                             : date(form);
-            return Optional.of(at(date, form));
+            return Optional.of(atTime(date, form));
         } catch (DateTimeException _) {
             return Optional.empty();
         }
@@ -71,6 +73,7 @@ public final class RuleDateParser {
         if (form.group("oyear") != null)
             return LocalDate.ofYearDay(number(form, "oyear"), number(form, "oday"));
         int year = number(form, "wyear");
+        // July 1 always lies in the week-based year of the same number; January 1 may not.
         var middle = LocalDate.of(year, 7, 1);
         IsoFields.WEEK_OF_WEEK_BASED_YEAR
                 .rangeRefinedBy(middle)
@@ -79,7 +82,7 @@ public final class RuleDateParser {
                 .with(ChronoField.DAY_OF_WEEK, number(form, "wday"));
     }
 
-    private static Instant at(LocalDate date, MatchResult form) {
+    private static Instant atTime(LocalDate date, MatchResult form) {
         int hour = number(form, "hour");
         int minute = number(form, "minute") + number(form, "cminute");
         int second = number(form, "second") + number(form, "csecond");

@@ -14,10 +14,12 @@ import java.util.function.Function;
 public final class RuleEvaluator {
     private RuleEvaluator() {}
 
+    /// Evaluates a rule. As in Pacemaker, a rule or condition without an id fails, and a rule without conditions passes.
     public static boolean passes(Condition.Rule rule, RuleContext context) {
         if (rule.id().isEmpty()) return false;
         var operator = BooleanOperator.of(rule);
         if (operator.isEmpty()) return false;
+        // One true condition decides an "or", and one false condition decides an "and".
         boolean decisive = operator.get() == BooleanOperator.OR;
         for (Condition condition : rule.conditions()) {
             if (holds(condition, context) == decisive) return decisive;

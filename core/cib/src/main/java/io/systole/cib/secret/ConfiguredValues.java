@@ -35,8 +35,8 @@ public final class ConfiguredValues {
     }
 
     private static Element changed(
-            Element element, String above, BiFunction<Place, String, String> change) {
-        String id = element.attribute("id", above);
+            Element element, String ancestorId, BiFunction<Place, String, String> change) {
+        String id = element.attribute("id", ancestorId);
         if (element.isComment()) {
             String text = change.apply(new Place(element.name(), id, "comment"), element.text());
             return text.equals(element.text()) ? element : Element.comment(text, element.line());
@@ -44,6 +44,7 @@ public final class ConfiguredValues {
         Element result = withChildren(element, child -> changed(child, id, change));
         for (var attribute : element.attributes().entrySet()) {
             String key = attribute.getKey();
+            // These two attributes identify the place of a value, so they must not change.
             if (key.equals("id") || key.equals("name")) continue;
             String name = key.equals("value") ? element.attribute("name", key) : key;
             String value = change.apply(new Place(element.name(), id, name), attribute.getValue());

@@ -16,14 +16,15 @@ import java.util.stream.Stream;
 public final class Secrets {
     public static final String MASK = "******";
 
-    private static final String WORDS =
+    /// A regular expression for the words with which the name of a secret setting ends.
+    private static final String SECRET_WORDS =
             "passw(?:or)?d?\\d*|passphrase|pwd|(?<![a-z])pass|secret|token|credentials?|community"
                     + "|(?:api|auth|access|secret|private|encryption|hexadecimal)[-_]?k(?:ey|g)";
 
-    private static final Pattern NAME = Pattern.compile("(?i).*(?:passw.*|" + WORDS + ")");
+    private static final Pattern SECRET_NAME = Pattern.compile("(?i).*(?:passw.*|" + SECRET_WORDS + ")");
 
     /// Matches the names of settings that only say where a secret is kept.
-    private static final Pattern PLACE = Pattern.compile("(?i).*(?:file|script|path)");
+    private static final Pattern LOCATION_NAME = Pattern.compile("(?i).*(?:file|script|path)");
 
     /// Secrets within a longer value: `user=me,password=x`, `--password x`, `https://me:x@host`. The secret follows the first
     /// group.
@@ -31,7 +32,7 @@ public final class Secrets {
             List.of(
                     Pattern.compile(
                             "(?i)((?:"
-                                    + WORDS
+                                    + SECRET_WORDS
                                     + ")=|--password\\s+)(?:\"[^\"]*\"|'[^']*'|[^,\\s]+)"),
                     Pattern.compile("(://[^/:@\\s]*:)[^/\\s]+(?=@)"));
 
@@ -53,7 +54,7 @@ public final class Secrets {
     /// @param documents CIBs of one cluster. Their operation histories show which parameters the agents call private
     public static Secrets of(Element... documents) {
         var secrets = new Secrets(() -> Stream.of(documents).flatMap(Secrets::settings));
-        for (Element document : documents) secrets.noteHistories(document);
+        for (Element document : documents) secrets.collectPrivateNames(document);
         return secrets;
     }
 
@@ -62,7 +63,7 @@ public final class Secrets {
         var all = new LinkedHashSet<Setting>();
         var secrets = new Secrets(all::stream);
         documents.forEach(document -> {
-            secrets.noteHistories(document);
+            secrets.collectPrivateNames(document);
             settings(document).forEach(all::add);
         });
         return secrets;
@@ -73,20 +74,20 @@ public final class Secrets {
                 .map(it -> new Setting(it.getKey().name(), it.getValue()));
     }
 
-    private void noteHistories(Element document) {
-        document.children("status").forEach(status -> status.visit(this::noteDeclared));
+    private void collectPrivateNames(Element document) {
+        document.children("status").forEach(status -> status.visit(this::addPrivateNames));
         // Pacemaker lists `user` as private for each agent that declares nothing.
         declared.remove("user");
     }
 
-    private void noteDeclared(Element entry) {
+    private void addPrivateNames(Element entry) {
         entry.attribute("op-secure-params")
                 .ifPresent(names -> declared.addAll(List.of(names.strip().split("\\s+"))));
     }
 
     private boolean isSecret(String name) {
         return declared.contains(name)
-                || (NAME.matcher(name).matches() && !PLACE.matcher(name).matches());
+                || (SECRET_NAME.matcher(name).matches() && !LOCATION_NAME.matcher(name).matches());
     }
 
     /// Returns the value of a setting, with any secret in it masked.
@@ -120,7 +121,8 @@ public final class Secrets {
         return withMaskedParts(masked, MASK);
     }
 
-    /// Returns a value as it is, as part of a sentence, and within a JSON string.
+    /// Returns the forms in which a secret may appear in a text: unchanged or neutralized by [ForeignText], and each of
+    /// these also escaped for JSON.
     private static Stream<String> spellings(String value) {
         return Stream.of(value, ForeignText.plain(value))
                 .flatMap(it -> Stream.of(it, it.replace("\\", "\\\\").replace("\"", "\\\"")))

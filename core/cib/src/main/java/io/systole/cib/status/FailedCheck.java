@@ -28,6 +28,7 @@ public record FailedCheck(
     public static final String ATTRIBUTE = "systole-unhealthy";
 
     private static final String FAILED = "failed";
+    /// The script `check-guest` begins its message with this text if it could not run the check.
     private static final String NOT_CHECKED = "not checked: ";
 
     public enum Occasion {
@@ -70,6 +71,8 @@ public record FailedCheck(
         if (!(entry.note() instanceof StepNumber.Note.ArrivalCheck)
                 || !entry.hasFailed()
                 || entry.exitCode() == ExitCode.NOT_RUNNING) return Optional.empty();
+        // The agent puts the command before the output of the check; only the output is of
+        // interest.
         String output =
                 entry.exitReason()
                         .orElse("")

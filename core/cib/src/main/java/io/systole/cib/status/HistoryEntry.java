@@ -23,8 +23,8 @@ import java.util.Optional;
 ///
 /// Exit codes, call ids and times that are missing or can't be read are −1, as in Pacemaker.
 ///
-/// Beside Pacemaker's fields an entry has two things of Systole's: the [#note] of the plan that made the operation, and the [#report]
-/// of `systoled` about a migration.
+/// Systole adds two things to Pacemaker's fields: the [#note] that the scheduler has stored in the operation's step number,
+/// and the [#report] of `systoled` about a migration.
 public final class HistoryEntry implements Attributed {
     /// The `crm-debug-origin` of an entry that [#isRewritten].
     public static final String REWRITTEN = "build_active_RAs";
@@ -169,6 +169,7 @@ public final class HistoryEntry implements Attributed {
         return lastChange;
     }
 
+    /// Returns [#lastChange] as an instant, which is when the operation began; the epoch if no time is recorded.
     public Instant began() {
         return Instant.ofEpochSecond(Math.clamp(lastChange, 0, Instant.MAX.getEpochSecond()));
     }
@@ -230,11 +231,11 @@ public final class HistoryEntry implements Attributed {
 
     /// Applies the report only if the operation has failed without a timeout. `systoled` reports an abort before it aborts the
     /// migration, and the abort may come too late or have no effect.
-    private HistoryEntry withFailureReason(String reason, MigrationReport it) {
+    private HistoryEntry withFailureReason(String reason, MigrationReport failure) {
         if (!hasFailed() || status == ExecutionStatus.TIMED_OUT.code()) return this;
         var changed = new LinkedHashMap<>(attributes);
         changed.put("exit-reason", reason);
-        return new HistoryEntry(changed, Optional.of(it));
+        return new HistoryEntry(changed, Optional.of(failure));
     }
 
     public Optional<MigrationReport> report() {

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 ///
 /// Operations on one node are numbered. Between nodes only the times of the last change can be compared. The order is
 /// not always transitive, so the entries are sorted by a plain merge sort that doesn't check for it.
+/// `List.sort` could throw. The comparison and the order of equal entries are the same as in Pacemaker.
 public final class HistoryOrder {
     private HistoryOrder() {}
 
@@ -37,6 +38,8 @@ public final class HistoryOrder {
         return sorted;
     }
 
+    /// Whether the entry says nothing newer than the failure: it is a notification, or another monitor that reported
+    /// earlier and did not find the resource stopped.
     private static boolean isOutdatedBy(HistoryEntry failure, HistoryEntry entry) {
         return entry.task().equals(Task.NOTIFY)
                 || (entry.task().equals(Task.MONITOR)
@@ -74,11 +77,13 @@ public final class HistoryOrder {
         return Optional.ofNullable(newest);
     }
 
-    public static boolean isNewer(HistoryEntry b, HistoryEntry a) {
-        return compare(a, b) < 0;
+    /// Whether the first entry is known to be newer than the second.
+    public static boolean isNewer(HistoryEntry entry, HistoryEntry other) {
+        return compare(other, entry) < 0;
     }
 
-    /// Returns a negative number if a happened before b, 0 if the order is unknown.
+    /// Returns a negative number if a happened before b, 0 if the order is unknown. Call ids decide on one node, and times
+    /// between nodes. A pending operation has the call id −1, so its transition decides.
     public static int compare(HistoryEntry a, HistoryEntry b) {
         boolean sameNode = isSame(a.node(), b.node());
         if (sameNode && a.id().equals(b.id())) return 0;
@@ -91,7 +96,8 @@ public final class HistoryOrder {
 
     /// Compares two one-time operations on different nodes: negative if a happened before b, 0 if the order is unknown.
     ///
-    /// Uses the numbers of transitions if both belong to the same cluster, otherwise the times of the last change.
+    /// Uses the numbers of the transitions, which don't depend on the hosts' clocks. They are comparable only if the
+    /// transition keys have the same UUID. Otherwise, and within one transition, the times of the last change decide.
     public static int compareAcrossNodes(HistoryEntry a, HistoryEntry b) {
         var keyOfA = keyOf(a);
         var keyOfB = keyOf(b);
@@ -122,7 +128,7 @@ public final class HistoryOrder {
     }
 
     /// Compares two entries of which one is still pending. The pending entry is the later one if both belong to the same
-    /// transition or to different clusters.
+    /// transition, or if their transition keys have different UUIDs. Otherwise the transition numbers decide, with −1 last.
     private static int byTransition(HistoryEntry a, HistoryEntry b) {
         var keyOfA = keyOf(a);
         var keyOfB = keyOf(b);

@@ -45,8 +45,10 @@ public sealed interface HostFact {
         }
     }
 
+    /// The reason why a VM can't run on a host.
     enum Defect {
         DEFINITION_MISSING,
+        /// The host's copy of the definition names another domain.
         OTHER_NAME,
         FILE_MISSING,
         BRIDGE_MISSING,
@@ -82,6 +84,7 @@ public sealed interface HostFact {
             return seen.plus(LIFETIME);
         }
 
+        /// Whether the fact still counts. A time far in the future, as from a wrong clock, doesn't count either.
         public boolean isValid(Instant now) {
             return now.isBefore(expiry()) && now.isAfter(seen.minus(LIFETIME));
         }
@@ -99,6 +102,7 @@ public sealed interface HostFact {
             return seen.plus(LIFETIME);
         }
 
+        /// Whether the fact still counts. A time far in the future, as from a wrong clock, doesn't count either.
         public boolean isValid(Instant now) {
             return now.isBefore(expiry()) && now.isAfter(seen.minus(LIFETIME));
         }

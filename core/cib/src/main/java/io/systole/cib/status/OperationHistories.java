@@ -59,6 +59,8 @@ public final class OperationHistories {
         }
     }
 
+    /// Whether the operation has succeeded, or is a probe that has not found the resource. An entry with the note of a
+    /// migration never counts as expected, because that note marks the probes after a failed migration.
     private static boolean isAsExpected(HistoryEntry entry) {
         return entry.status() == ExecutionStatus.DONE.code()
                 && (entry.exitCode() == ExitCode.OK
@@ -83,13 +85,13 @@ public final class OperationHistories {
 
     /// Returns the `migrate_to` entry for this route; empty if there are several.
     public Optional<HistoryEntry> departure(String resource, MigrationRoute route) {
-        return only(resource, route.source(), Task.MIGRATE_TO, "migrate_target", route.target());
+        return uniqueEntry(resource, route.source(), Task.MIGRATE_TO, "migrate_target", route.target());
     }
 
     /// Returns the `migrate_from` entry for this route; empty if there are several. A node keeps only its last arrival, so this
     /// may belong to an earlier migration.
     public Optional<HistoryEntry> arrival(String resource, MigrationRoute route) {
-        return only(resource, route.target(), Task.MIGRATE_FROM, "migrate_source", route.source());
+        return uniqueEntry(resource, route.target(), Task.MIGRATE_FROM, "migrate_source", route.source());
     }
 
     /// Returns the `migrate_from` entry that belongs to this `migrate_to`: it has the same route, and is not older.
@@ -100,7 +102,7 @@ public final class OperationHistories {
                 .filter(it -> HistoryOrder.compareAcrossNodes(it, departure.entry()) >= 0);
     }
 
-    private Optional<HistoryEntry> only(
+    private Optional<HistoryEntry> uniqueEntry(
             String resource, NodeName node, Task task, String peerAttribute, NodeName peer) {
         var found =
                 entries(node.value(), resource).stream()

@@ -22,6 +22,7 @@ public record RecordedMigration(
                 .filter(it -> it.isDeparture() ? it.leaves(host) : it.goesTo(host));
     }
 
+    /// Whether this is the source's half, `migrate_to`. The target's half, `migrate_from`, is called the arrival.
     public boolean isDeparture() {
         return entry.task().equals(Task.MIGRATE_TO);
     }
@@ -62,7 +63,7 @@ public record RecordedMigration(
                         || entry.exitReason().orElse("").endsWith("Not active locally!"));
     }
 
-    /// Whether the agent has exited by itself.
+    /// Whether the agent has exited by itself, rather than timing out or still running.
     public boolean isAnswered() {
         return entry.status() == ExecutionStatus.DONE.code()
                 || entry.status() == ExecutionStatus.ERROR.code();

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// failure, the scheduler probes the VM on the target. The copy is valid for as long as that probe is recorded.
 public final class RetainedMigrationError {
     /// The probe on the target is planned within this many transitions after the failure.
-    private static final int TRANSITIONS = 5;
+    private static final int MAX_TRANSITIONS_TO_PROBE = 5;
 
     private RetainedMigrationError() {}
 
@@ -45,6 +45,6 @@ public final class RetainedMigrationError {
 
     private static boolean follows(TransitionKey probe, TransitionKey failed) {
         long later = probe.transition() - failed.transition();
-        return probe.uuid().equals(failed.uuid()) && later > 0 && later <= TRANSITIONS;
+        return probe.uuid().equals(failed.uuid()) && later > 0 && later <= MAX_TRANSITIONS_TO_PROBE;
     }
 }

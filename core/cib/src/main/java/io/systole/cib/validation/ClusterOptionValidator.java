@@ -13,6 +13,7 @@ import java.util.Map;
 
 /// Validates the names and values of the cluster options in a CIB.
 final class ClusterOptionValidator {
+    /// The values that an option accepts. `Any` is for known options whose value is not checked.
     private sealed interface Type {
         record Bool() implements Type {}
 
@@ -172,6 +173,7 @@ final class ClusterOptionValidator {
                                         .formatted(pacemaker.release(), name.get()),
                                 IGNORED,
                                 "There its name is '%s'.".formatted(old)));
+        // Old schemas spell options with underscores.
         Type type = TYPES.get(name.get().replace('_', '-'));
         if (type != null) value(pair, name.get(), value.get(), type, problems);
         else {

@@ -74,17 +74,18 @@ final class ConstraintValidator {
     }
 
     private void node(Element location) {
-        boolean ruled =
+        boolean hasRule =
                 location.child("rule").isPresent() || location.child("lifetime").isPresent();
         var node = location.attribute("node");
-        boolean scored =
+        boolean hasScore =
                 location.attribute("score").isPresent()
                         || location.children("resource_set")
                                 .anyMatch(set -> set.attribute("score").isPresent());
-        if (!ruled && (node.isEmpty() || !scored)) {
+        if (!hasRule && (node.isEmpty() || !hasScore)) {
             String missing = node.isEmpty() ? "a node" : "a score";
             problems.ignored(location, missing + " is missing", "It needs both, or a rule.");
         }
+        // If the CIB lists no nodes at all, no node name can be judged.
         if (node.isEmpty() || !names.hasNodes() || names.isNode(node.get())) return;
         problems.warning(
                 location,

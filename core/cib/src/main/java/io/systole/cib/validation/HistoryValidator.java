@@ -9,6 +9,7 @@ import java.util.Set;
 /// Validates the status section of a CIB, and warns about the invalid entries, which are ignored.
 final class HistoryValidator {
     private static final String IGNORED = "It is ignored.";
+    /// The operations whose status and exit code are checked.
     private static final Set<String> TASKS =
             Set.of(
                     "monitor",
@@ -66,6 +67,7 @@ final class HistoryValidator {
         }
     }
 
+    /// Whether a history entry may have this `op-status`. The scheduler ignores an entry that is recorded as cancelled.
     private static boolean isPossible(int status) {
         return ExecutionStatus.of(status).filter(it -> it != ExecutionStatus.CANCELLED).isPresent();
     }

@@ -98,6 +98,8 @@ final class ProblemCollector {
         Setting.of(element, attribute).ifPresent(it -> score(severity, it, consequence));
     }
 
+    /// Checks a score. The colours of node health are valid scores, too. A number that is followed by other text, such as
+    /// `1,000`, is accepted with a warning, because only its first digits are read.
     void score(Severity severity, Setting setting, String consequence) {
         String text = setting.text();
         boolean isHealthColor =

@@ -118,14 +118,14 @@ record RuleValidator(ProblemCollector problems) {
         problems.oneOf(Severity.ERROR, element, "operation", DATE_OPERATIONS, NEVER);
         switch (element.attribute("operation", "in_range").toLowerCase(Locale.ROOT)) {
             case "gt" -> {
-                if (!instant(element, "start")) reportNeverPasses(element, "'gt' needs a start");
+                if (!checkDateIfPresent(element, "start")) reportNeverPasses(element, "'gt' needs a start");
             }
             case "lt" -> {
-                if (!instant(element, "end")) reportNeverPasses(element, "'lt' needs an end");
+                if (!checkDateIfPresent(element, "end")) reportNeverPasses(element, "'lt' needs an end");
             }
             case "in_range" -> {
-                boolean hasStart = instant(element, "start");
-                boolean hasEnd = instant(element, "end");
+                boolean hasStart = checkDateIfPresent(element, "start");
+                boolean hasEnd = checkDateIfPresent(element, "end");
                 if (!hasStart && !hasEnd)
                     reportNeverPasses(element, "'in_range' needs a start or an end");
                 element.child("duration").ifPresent(this::duration);
@@ -147,7 +147,8 @@ record RuleValidator(ProblemCollector problems) {
         problems.error(condition, ElementLabel.of(condition) + ": " + what, NEVER, advice);
     }
 
-    private boolean instant(Element element, String attribute) {
+    /// Reports the attribute if it is not a date. Returns whether the attribute is present, valid or not.
+    private boolean checkDateIfPresent(Element element, String attribute) {
         var text = element.attribute(attribute);
         if (text.isEmpty()) return false;
         if (RuleDateParser.parse(text.get(), Instant.EPOCH).isEmpty())
@@ -169,6 +170,7 @@ record RuleValidator(ProblemCollector problems) {
         }
     }
 
+    /// Checks the ranges of a `date_spec`. The obsolete field `moon` is skipped, because evaluation ignores it.
     private void spec(Element spec) {
         spec.attributes()
                 .forEach((field, text) -> {

@@ -20,6 +20,7 @@ final class SectionValidator {
                     "rsc_defaults",
                     "op_defaults");
 
+    /// If one of these sections appears twice, the reader uses the first. Any other repeated section counts as missing.
     private static final Set<String> FIRST_IS_USED =
             Set.of("configuration", "resources", "constraints");
 
@@ -35,13 +36,13 @@ final class SectionValidator {
                     "Maybe this is only a part of a CIB.");
         }
         for (Element part : root.children()) {
-            once(part, first, problems);
+            checkNotRepeated(part, first, problems);
             if (!part.is("configuration")) continue;
-            for (Element section : part.children()) once(section, first, problems);
+            for (Element section : part.children()) checkNotRepeated(section, first, problems);
         }
     }
 
-    private static void once(
+    private static void checkNotRepeated(
             Element section, Map<String, Element> first, ProblemCollector problems) {
         if (!SINGLE.contains(section.name())) return;
         Element earlier = first.putIfAbsent(section.name(), section);

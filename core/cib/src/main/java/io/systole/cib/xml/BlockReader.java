@@ -32,7 +32,7 @@ record BlockReader(ReferenceResolver references) {
     }
 
     private List<NameValue> pairs(Element block) {
-        // The obsolete wrapper counts only as the first child.
+        // Old CIBs wrap the pairs in an element <attributes>, which counts only as the first child.
         boolean wrapped =
                 !block.children().isEmpty() && block.children().getFirst().is("attributes");
         Element parent = wrapped ? block.children().getFirst() : block;
@@ -43,6 +43,8 @@ record BlockReader(ReferenceResolver references) {
         return pairs;
     }
 
+    /// Reads an `nvpair`, or the one that it refers to. Before schema 4.0, a reference may give the pair a name of its own.
+    /// Empty if the reference is broken, or the name or value is missing.
     private Optional<NameValue> pair(Element element) {
         var target = references.follow(element);
         if (target.isEmpty()) return Optional.empty();

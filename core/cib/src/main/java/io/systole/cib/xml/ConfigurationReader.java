@@ -13,7 +13,7 @@ import java.util.Set;
 
 /// Converts the configuration section of a CIB from elements to a [Configuration].
 ///
-/// Most sections are found by name, anywhere in the CIB. A section that appears twice counts as missing.
+/// Most sections are found by name, anywhere in the CIB. Such a section counts as missing if it appears twice.
 final class ConfigurationReader {
     private final Element root;
     private final SectionFinder sections;
@@ -78,7 +78,8 @@ final class ConfigurationReader {
         return List.copyOf(tags);
     }
 
-    /// Compares the text only, and ignores rules, references and whether a template is used.
+    /// Whether a resource, a template or the resource defaults have `requires=unfencing` or `provides=unfencing`. As in
+    /// Pacemaker, only the text counts: rules, references and whether a template is used are ignored.
     private static boolean mentionsUnfencing(
             Optional<Element> resources, Optional<Element> defaults) {
         var found = new boolean[1];

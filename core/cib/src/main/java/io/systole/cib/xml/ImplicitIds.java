@@ -69,6 +69,8 @@ final class ImplicitIds {
             claim(name, new Owner(primitive, "the guest node"));
     }
 
+    /// Claims the ids of a bundle's implicit resources, which are named as in Pacemaker: for the bundle `web`, these are
+    /// `web-clone`, `web-ip-10.0.0.1`, `web-podman-0` and `web-0`.
     private void addParts(Element bundle) {
         var container = BundleDefinition.ENGINES.stream().flatMap(bundle::children).findFirst();
         if (container.isEmpty()) return;
@@ -95,6 +97,7 @@ final class ImplicitIds {
         return owner != null && owner.implied().isEmpty();
     }
 
+    /// Registers the owner of an id, and records a problem if the id is taken and either owner is implicit.
     private void claim(String id, Owner owner) {
         Owner earlier = owners.putIfAbsent(id, owner);
         // Two written ids are a matter for the schema, and for `IdValidator`.

@@ -33,7 +33,8 @@ final class Schema {
                                     + " resource_set resource_ref lifetime description")
                             .split(" "));
 
-    /// The last minor version by major version.
+    /// The last minor version of each major version that Pacemaker has released. Versions above 4.0 are accepted as newer
+    /// than Systole, but a version in between, such as 2.11, does not exist.
     private static final TreeMap<Integer, Integer> LAST_MINOR = new TreeMap<>();
 
     static {

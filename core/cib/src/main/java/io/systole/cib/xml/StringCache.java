@@ -10,6 +10,7 @@ final class StringCache {
 
     private final @Nullable String[] seen = new String[1 << BITS];
 
+    /// Returns an equal string from the cache, or else the argument, which is then cached if it is short.
     String unique(String text) {
         int length = text.length();
         if (length == 0) return "";

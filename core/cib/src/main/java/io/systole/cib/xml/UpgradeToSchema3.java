@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /// Upgrades a CIB's configuration to schema 3.0. It converts cluster options with underscores, defaults among the cluster
-/// options, and `requires` of operations.
+/// options, and `requires` of operations. Each conversion mirrors Pacemaker's own upgrade, so that an old CIB means the same
+/// to both schedulers.
 final class UpgradeToSchema3 {
     private static final Set<String> WITH_UNDERSCORES =
             Set.of(
@@ -23,10 +24,12 @@ final class UpgradeToSchema3 {
                     "stop_orphan_actions",
                     "stop_orphan_resources",
                     "symmetric_cluster");
+    /// The cluster options that become resource defaults, with their new names.
     private static final Map<String, String> RESOURCE_DEFAULTS =
             Map.of(
                     "default-resource-stickiness", "resource-stickiness",
                     "is-managed-default", "is-managed");
+    /// The settings that move from an operation's instance attributes to its meta-attributes.
     private static final Set<String> OPERATION_SETTINGS =
             Set.of(
                     "interval-origin",
@@ -102,7 +105,7 @@ final class UpgradeToSchema3 {
                             }
                             return switch (dashed) {
                                 case "default-resource-failure-stickiness" -> {
-                                    forResources.addAll(threshold(pair, value));
+                                    forResources.addAll(asMigrationThreshold(pair, value));
                                     yield List.of();
                                 }
                                 case "default-action-timeout" -> {
@@ -135,7 +138,8 @@ final class UpgradeToSchema3 {
         return properties.attribute("score").map(score -> block.with("score", score)).orElse(block);
     }
 
-    private static List<Element> threshold(Element pair, String failureStickiness) {
+    /// Converts a failure stickiness of `-INFINITY` to `migration-threshold=1`, and drops any other value.
+    private static List<Element> asMigrationThreshold(Element pair, String failureStickiness) {
         if (!failureStickiness.equals("-INFINITY")) return List.of();
         return List.of(TreeRewriter.renamed(pair, "migration-threshold").with("value", "1"));
     }
@@ -172,6 +176,7 @@ final class UpgradeToSchema3 {
         return upgraded.withChildren(children);
     }
 
+    /// Renames the obsolete parameters of fence devices.
     private static List<Element> parameter(Element pair) {
         String name = pair.attribute("name", "");
         String value = pair.attribute("value", "");
@@ -196,11 +201,12 @@ final class UpgradeToSchema3 {
         };
     }
 
+    /// Converts obsolete meta-attributes. Isolation no longer exists, so a resource that asks for it is stopped.
     private static List<Element> metaAttribute(Element pair) {
         return switch (pair.attribute("name", "").replace('_', '-')) {
             case "isolation", "isolation-host", "isolation-instance", "isolation-wrapper" ->
                     List.of(TreeRewriter.renamed(pair, "target-role").with("value", "Stopped"));
-            case "resource-failure-stickiness" -> threshold(pair, pair.attribute("value", ""));
+            case "resource-failure-stickiness" -> asMigrationThreshold(pair, pair.attribute("value", ""));
             default -> List.of(pair);
         };
     }

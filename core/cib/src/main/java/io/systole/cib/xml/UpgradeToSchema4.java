@@ -10,8 +10,9 @@ import java.util.Set;
 
 /// Upgrades a CIB's configuration to schema 4.0. It converts `master` elements, ping nodes, and locations with several rules or a
 /// `lifetime`. It removes resources of obsolete agent classes. Features that the cluster's Pacemaker still supports are kept.
+/// The conversions mirror Pacemaker's own upgrade, so that an old CIB means the same to both schedulers.
 final class UpgradeToSchema4 {
-    private static final Map<String, String> OPTIONS =
+    private static final Map<String, String> RENAMED_OPTIONS =
             Map.of(
                     "crmd-integration-timeout", "join-integration-timeout",
                     "crmd-finalization-timeout", "join-finalization-timeout",
@@ -20,7 +21,9 @@ final class UpgradeToSchema4 {
     private static final Set<String> REMOVED_META =
             Set.of("restart-type", "can_fail", "role_after_failure");
 
+    /// The ids of the resources and templates that the upgrade has removed.
     private final Set<String> removed = new HashSet<>();
+    /// The location constraints that keep all resources off the former ping nodes.
     private final List<Element> bans = new ArrayList<>();
 
     private final PacemakerVersion pacemaker;
@@ -75,8 +78,8 @@ final class UpgradeToSchema4 {
                 block,
                 pair -> {
                     String name = pair.attribute("name", "");
-                    if (OPTIONS.containsKey(name))
-                        return List.of(TreeRewriter.renamed(pair, OPTIONS.get(name)));
+                    if (RENAMED_OPTIONS.containsKey(name))
+                        return List.of(TreeRewriter.renamed(pair, RENAMED_OPTIONS.get(name)));
                     if (name.equals("remove-after-stop")) return List.of();
                     boolean poweroff =
                             name.equals("stonith-action")
@@ -200,8 +203,8 @@ final class UpgradeToSchema4 {
 
     private boolean refersToRemoved(Element constraint) {
         if (removed.isEmpty()) return false;
-        for (String side : List.of("rsc", "with-rsc", "first", "then")) {
-            if (removed.contains(constraint.attribute(side, ""))) return true;
+        for (String attribute : List.of("rsc", "with-rsc", "first", "then")) {
+            if (removed.contains(constraint.attribute(attribute, ""))) return true;
         }
         return false;
     }

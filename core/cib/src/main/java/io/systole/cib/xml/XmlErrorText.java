@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 
 /// Turns errors of the XML parser into messages that an administrator understands. Unknown errors keep the
-/// parser's message.
+/// parser's message. The kind of error is recognized by the wording of that message.
 final class XmlErrorText {
-    private static final Pattern PLACE = Pattern.compile("(?s)\\s+at \\[row.*$");
+    private static final Pattern POSITION_SUFFIX = Pattern.compile("(?s)\\s+at \\[row.*$");
     private static final Pattern NOT_CLOSED = Pattern.compile("Unexpected end tag: expected");
     private static final Pattern END_OF_INPUT = Pattern.compile("(?i)unexpected end-of-input");
     private static final Pattern UNKNOWN_ENTITY = Pattern.compile("ENTITY_REFERENCE \\(([^)]*)\\)");
-    private static final Pattern NOT_A_LETTER =
+    private static final Pattern NOT_IN_A_NAME =
             Pattern.compile("[^\\w.:-]", Pattern.UNICODE_CHARACTER_CLASS);
     private static final Pattern GIVEN_TWICE =
             Pattern.compile("Duplicate attributes? \"([^\"]*)\"");
@@ -80,7 +80,7 @@ final class XmlErrorText {
 
     private static String message(XMLStreamException malformed) {
         String message = Optional.ofNullable(malformed.getMessage()).orElse("");
-        return PLACE.matcher(message).replaceFirst("");
+        return POSITION_SUFFIX.matcher(message).replaceFirst("");
     }
 
     static Problem unreadable(IOException unreadable, String file) {
@@ -109,7 +109,7 @@ final class XmlErrorText {
     /// @param name the text between '&' and the next ';', which may be far away if the '&' is only missing its escape
     static Problem unknownEntity(String name, String file, int line) {
         String word = name + ";";
-        var end = NOT_A_LETTER.matcher(name);
+        var end = NOT_IN_A_NAME.matcher(name);
         if (end.find()) word = name.substring(0, end.start()) + "…";
         return Problem.refusal(
                 file,
