@@ -39,6 +39,7 @@ final class CandidatePlan {
         return feasible;
     }
 
+    /// Removes the stuck actions, which wait for themselves or for an action that can't run, and the [PostponedRecoveries].
     private ImpactAnalysis withoutStuckActions() {
         var situation = analysis.situation();
         if (!situation.inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;
@@ -52,6 +53,7 @@ final class CandidatePlan {
         return omitted.isEmpty() ? analysis : analysis.without(omitted);
     }
 
+    /// Returns the plan's urgent actions, such as fencing and recoveries, which voluntary migrations should not delay.
     UrgentActions urgent() {
         if (urgent == null) urgent = new UrgentActions(analysis, feasible().plan());
         return urgent;
@@ -62,6 +64,8 @@ final class CandidatePlan {
         return cost;
     }
 
+    /// Counts the rules that the plan breaks. This builds and verifies the graph, so [PlanCost] calls it only for a
+    /// comparison.
     private PlanFaults faults() {
         var situation = analysis.situation();
         var graph = GraphWriter.write(feasible().plan(), situation, analysis.assignment());

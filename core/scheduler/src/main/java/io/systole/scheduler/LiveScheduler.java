@@ -47,6 +47,8 @@ public final class LiveScheduler {
                 verified.accepted());
     }
 
+    /// Returns the graph for a cluster that has nothing else to do: it deletes the histories of finished migrations, if
+    /// there are any.
     private static TransitionGraph cleanUp(Schedule schedule) {
         var cleanUp = Scheduler.cleanUp(schedule.situation(), schedule.assignment());
         return cleanUp.isEmpty() ? schedule.graph() : cleanUp;

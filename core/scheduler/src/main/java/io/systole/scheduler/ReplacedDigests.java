@@ -21,13 +21,13 @@ public final class ReplacedDigests {
 
     /// Maps each digest that matches the original CIB to the digest that matches the replaced one.
     public static Map<String, String> between(Cib original, Cib replaced, Instant now) {
-        var others = expected(replaced, now);
+        var replacedDigests = expected(replaced, now);
         var digests = new LinkedHashMap<String, String>();
         expected(original, now)
-                .forEach((place, own) -> {
-                    List<String> other = others.getOrDefault(place, own);
-                    for (int at = 0; at < Math.min(own.size(), other.size()); at++)
-                        digests.put(own.get(at), other.get(at));
+                .forEach((place, before) -> {
+                    List<String> after = replacedDigests.getOrDefault(place, before);
+                    for (int at = 0; at < Math.min(before.size(), after.size()); at++)
+                        digests.put(before.get(at), after.get(at));
                 });
         return digests;
     }

@@ -41,6 +41,7 @@ import java.util.stream.Stream;
 /// Finally [TargetRotation], [PostponedMigrations] and [AwaitedJobs] may change the best plan, provided that its cost does not rise.
 final class ReplanningLoop {
     static final int MAX_ROUNDS = 12;
+    /// Limits how many skipped moves are tried one by one, because each attempt is a complete candidate.
     private static final int MAX_SINGLE_MOVES = 16;
 
     private final Policy policy;
@@ -66,9 +67,10 @@ final class ReplanningLoop {
         this.pacemakersPlacement = pacemakersPlacement;
     }
 
+    /// Plans all candidates, and returns the best one after the final changes.
     Result cheapest() {
         Holds standing = holdPlanner.standingHolds();
-        Result best = cheapest(standing);
+        Result best = cheapestFrom(standing);
         if (policy.has(Behavior.TRY_TARGETS_IN_TURN)) best = withTargetsInTurn(best);
         if (policy.has(Behavior.RECOVER_BEFORE_MIGRATING))
             best = withRecoveriesFirst(best, standing);
@@ -87,7 +89,7 @@ final class ReplanningLoop {
         for (List<Hold> holds :
                 Stream.concat(Stream.of(all), all.stream().map(List::of)).distinct().toList()) {
             Holds others = plan.holds().without(holds.stream().map(Hold::resource).toList());
-            Result waiting = rounds(planning.apply(others.with(holds, List.of())));
+            Result waiting = runRounds(planning.apply(others.with(holds, List.of())));
             if (waiting.plan().holds().inPlace().containsAll(holds)
                     && waiting.plan().cost().isNoHigherThan(plan.cost(), true)
                     && waiting.plan().urgent().includesBesideShutdowns(plan.urgent()))
@@ -96,15 +98,16 @@ final class ReplanningLoop {
         return best;
     }
 
-    private Result cheapest(Holds initial) {
+    /// Plans the first candidate from these holds, then the five alternatives, and returns the cheapest.
+    private Result cheapestFrom(Holds initial) {
         CandidatePlan first = planning.apply(initial);
         var room = new RoomCandidates(holdPlanner);
-        Result best = settle(first);
-        best = orCheaper(best, room::withRoomKept);
-        best = orCheaper(best, room::withRoomForStopped);
+        Result best = planCandidate(first);
+        best = tryAlternative(best, room::withRoomKept);
+        best = tryAlternative(best, room::withRoomForStopped);
         best = withSkippedMoves(best);
         best = withPacemakersPlacement(best, first);
-        return orCheaper(best, room::withUnusedRoomFreed);
+        return tryAlternative(best, room::withUnusedRoomFreed);
     }
 
     /// Sends a VM whose migrations keep failing to another target, so that each target gets its turn. The recursion ends because
@@ -114,8 +117,9 @@ final class ReplanningLoop {
         while (!bans.isEmpty()) {
             Holds holds = best.plan().holds().with(List.of(), bans);
             if (holds.equals(best.plan().holds())) break;
-            Result other = settle(holds);
+            Result other = planCandidate(holds);
             List<Holds.Ban> useful = TargetRotation.usefulIn(other.plan().feasible(), bans);
+            // If the bans keep a VM from migrating at all, try again without that VM's bans.
             if (useful.size() < bans.size()) bans = useful;
             else if (other.plan().cost().isNoHigherThan(best.plan().cost(), false))
                 return withTargetsInTurn(other);
@@ -130,18 +134,20 @@ final class ReplanningLoop {
         CandidatePlan plan = best.plan();
         if (plan.feasible().migrating().isEmpty()) return best;
         var migrations = new PostponedMigrations(plan.feasible(), plan.urgent());
-        Optional<Result> roomy =
+        Optional<Result> withRoom =
                 migrations
                         .forRoom(plan.cost().avoidableLosses())
-                        .map(holds -> cheapest(standing.with(holds, List.of())))
+                        .map(holds -> cheapestFrom(standing.with(holds, List.of())))
                         .filter(it -> it.plan().cost().isLowerThan(plan.cost()));
-        if (roomy.isPresent()) return roomy.get();
+        if (withRoom.isPresent()) return withRoom.get();
         for (List<Hold> holds : migrations.forUrgentWork()) {
-            Result calm = rounds(planning.apply(plan.holds().with(holds, List.of())));
-            if (calm.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())
-                    && (migrations.delaysShutdown() || calm.plan().urgent().includes(plan.urgent()))
-                    && plan.feasible().migrating().containsAll(calm.plan().feasible().migrating()))
-                return calm;
+            // The new plan must cost no more and begin no other migration. It must also keep all
+            // urgent work, unless a shutdown may wait for a repeated monitor.
+            Result postponed = runRounds(planning.apply(plan.holds().with(holds, List.of())));
+            if (postponed.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())
+                    && (migrations.delaysShutdown() || postponed.plan().urgent().includes(plan.urgent()))
+                    && plan.feasible().migrating().containsAll(postponed.plan().feasible().migrating()))
+                return postponed;
         }
         return best;
     }
@@ -152,57 +158,61 @@ final class ReplanningLoop {
         Result best = own;
         for (Holds initial : placement.candidates(own.plan().analysis(), own.plan().cost()))
             if (!placement.spared(best.plan().analysis(), best.plan().cost()).isEmpty())
-                best = best.orCheaper(settle(initial));
+                best = best.orCheaper(planCandidate(initial));
         return best;
     }
 
-    private Result orCheaper(Result best, Function<ImpactAnalysis, Holds> candidate) {
+    /// Plans a candidate from the holds that `candidate` proposes, if the best plan has an avoidable loss. Returns the
+    /// cheaper plan.
+    private Result tryAlternative(Result best, Function<ImpactAnalysis, Holds> candidate) {
         if (best.plan().cost().avoidableLosses().isEmpty()) return best;
         Holds initial = candidate.apply(best.plan().analysis());
-        return initial.equals(best.plan().holds()) ? best : best.orCheaper(settle(initial));
+        return initial.equals(best.plan().holds()) ? best : best.orCheaper(planCandidate(initial));
     }
 
     /// Tries the moves that were skipped as mere preferences, because they may let a stopped resource run. If all of the moves
     /// together help, each is also tried alone.
-    private Result withSkippedMoves(Result calm) {
-        var assignment = calm.plan().analysis().assignment();
+    private Result withSkippedMoves(Result withoutMoves) {
+        var assignment = withoutMoves.plan().analysis().assignment();
         var down =
-                calm.plan().cost().avoidableLosses().stream()
+                withoutMoves.plan().cost().avoidableLosses().stream()
                         .filter(it -> assignment.node(it).isEmpty())
                         .findFirst();
-        if (down.isEmpty() || assignment.skippedMoves().isEmpty()) return calm;
+        if (down.isEmpty() || assignment.skippedMoves().isEmpty()) return withoutMoves;
         var purpose = new DirectedMove.Spares(down.get(), true);
         List<DirectedMove> moves =
                 assignment.skippedMoves().values().stream()
                         .distinct()
                         .map(it -> new DirectedMove(it.leader(), it.target(), purpose))
                         .toList();
-        Result best = calm.orCheaper(settle(calm.plan().holds().with(moves, List.of())));
-        if (!best.equals(calm) && moves.size() > 1)
+        Result best = withoutMoves.orCheaper(planCandidate(withoutMoves.plan().holds().with(moves, List.of())));
+        if (!best.equals(withoutMoves) && moves.size() > 1)
             for (DirectedMove move : moves.stream().limit(MAX_SINGLE_MOVES).toList())
-                best = best.orCheaper(settle(calm.plan().holds().with(List.of(move), List.of())));
+                best = best.orCheaper(planCandidate(withoutMoves.plan().holds().with(List.of(move), List.of())));
         return best;
     }
 
-    private Result settle(Holds initial) {
-        return settle(planning.apply(initial));
+    private Result planCandidate(Holds initial) {
+        return planCandidate(planning.apply(initial));
     }
 
-    /// Runs the rounds, releases the holds that would keep a host from shutting down, and continues the rounds.
-    private Result settle(CandidatePlan first) {
-        Result held = rounds(first);
+    /// Plans one candidate to its end: runs the rounds, releases the holds that would keep a host from shutting down, and
+    /// continues the rounds.
+    private Result planCandidate(CandidatePlan first) {
+        Result held = runRounds(first);
         return holdPlanner.releaseForShutdown(held.plan().analysis()).stream()
-                .map(released -> rounds(planning.apply(released)))
+                .map(released -> runRounds(planning.apply(released)))
                 .reduce(Result::orCheaper)
-                // If a resource is blocked, the release would only stop a dependency that a VM
-                // still needs.
+                // Keep the holds if their release breaks more rules. For example, if a blocked
+                // resource prevents the shutdown anyway, the release would only stop a dependency
+                // that a VM still needs.
                 .filter(freed -> !freed.plan().cost().hasMoreViolationsThan(held.plan().cost()))
                 .orElse(held);
     }
 
     /// Adds holds until there are no more, and returns the last plan. If that plan has actions that could never begin, and the
     /// plan of an earlier round costs less, returns the earlier plan.
-    private Result rounds(CandidatePlan first) {
+    private Result runRounds(CandidatePlan first) {
         var plans = new ArrayList<>(List.of(first));
         Holds more = holdPlanner.extendHolds(first.analysis());
         while (!more.equals(plans.getLast().holds()) && plans.size() < MAX_ROUNDS) {

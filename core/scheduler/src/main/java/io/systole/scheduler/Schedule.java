@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class Schedule {
     /// The inputs from which a plan is made.
     ///
-    /// @param isLive whether secrets are known to be unmasked
+    /// @param isLive whether the CIB comes from a live cluster, so that its secrets are known to be unmasked
     public record Input(Cib cib, Instant now, Policy policy, boolean isLive) {
         public Input with(Cib other) {
             return new Input(other, now, policy, isLive);
@@ -84,8 +84,9 @@ public final class Schedule {
         this.explanation = explanation;
     }
 
-    /// Returns the starts that are postponed to the next transition, and all actions that wait for these starts. The explanation
-    /// still includes the postponed actions.
+    /// Returns the starts that are postponed to the next transition, and all actions that wait for these starts.
+    /// [PostponedBoots] decides which, for example the start of a dependency whose running dependant can't be stopped yet.
+    /// The explanation still includes the postponed actions.
     private Set<PlannedAction> postponedBoots() {
         ActionPlan whole = analysis.plan();
         var starts =
@@ -156,6 +157,8 @@ public final class Schedule {
         return services().waits();
     }
 
+    /// Urgent work, such as a fencing or a recovery, that the plan contains.
+    ///
     /// @param followsMigration the plan orders this work after a migration
     public record DueWork(UrgentWork work, boolean followsMigration) {}
 
@@ -208,6 +211,8 @@ public final class Schedule {
     /// @param resource the primitive that stays
     /// @param movable  that primitive, or its group
     /// @param isLive   whether all of `movable` can migrate
+    /// @param target   the node to which it would have moved
+    /// @param spared   the service that the move would have stopped
     public record Skipped(
             String resource, String movable, boolean isLive, NodeName target, String spared) {}
 

@@ -61,6 +61,7 @@ public final class Scheduler {
     private final Situation situation;
     private final Constraints constraints;
     private final Drift drift;
+    /// The plans of all rounds so far, from which the explanation is built.
     private final List<ImpactAnalysis> rounds = new ArrayList<>();
 
     /// Returns the cluster option `scheduling-policy`, if it is set.
@@ -104,7 +105,7 @@ public final class Scheduler {
         drift = Drift.detect(situation, secrets);
     }
 
-    /// `pacemaker` plans once. `continuity` plans again until nothing is interrupted without consent.
+    /// Makes the final plan. `pacemaker` plans once. `continuity` plans again until nothing is interrupted without consent.
     private Schedule decide() {
         var result =
                 input.policy().has(Behavior.HOLD_WITHOUT_CONSENT)
@@ -190,6 +191,7 @@ public final class Scheduler {
     /// Adds orders that only save time or a needless stop. They come last, so that they change neither the actions nor the impact.
     private ActionPlan withOptionalOrders(ImpactAnalysis analysis) {
         ActionPlan plan = analysis.plan();
+        // A resource that gives way to a recovery stops only once the fencing has succeeded.
         if (input.policy().has(Behavior.HOLD_WITHOUT_CONSENT))
             plan = DisplacedAfterFencing.order(plan, analysis::isDisplaced);
         // A lost ticket may be the cause of a demotion, which then must not wait.

@@ -13,10 +13,13 @@ import java.util.Optional;
 
 /// The results of a resource's recurring monitors on one node, since the resource got its present role there.
 ///
+/// [UnconfirmedFailureReader] judges from them whether a failure is still unconfirmed.
+///
 /// @param results  oldest first
 /// @param failures the failed results that no probe has followed
 record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
-    /// @param entries oldest first
+    /// Collects the results from the entries, which must be sorted oldest first. A change of role discards all earlier
+    /// results. A completed probe discards the earlier failures, because it has determined the state anew.
     static MonitorHistory of(List<HistoryEntry> entries) {
         var results = new ArrayList<HistoryEntry>();
         var failures = new ArrayList<HistoryEntry>();
@@ -61,6 +64,8 @@ record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
                                 && HistoryOrder.isNewer(it, failure));
     }
 
+    /// Whether the entry is a recurring monitor that expects the resource to run. Monitors of the role `Stopped` are left
+    /// out.
     private static boolean isRecurringMonitor(HistoryEntry entry) {
         return entry.interval().isRecurring()
                 && entry.task().equals(Task.MONITOR)
@@ -82,6 +87,8 @@ record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
                 && (entry.exitCode() == entry.expectedExitCode() || entry.exitCode() == degraded);
     }
 
+    /// Whether the monitor has a result other than success. `NOT_CONNECTED` is no result: the executor on the node has
+    /// ended, which says nothing about the resource.
     private static boolean hasFailed(HistoryEntry entry) {
         return !hasSucceeded(entry)
                 && switch (ExecutionStatus.of(entry.status()).orElse(ExecutionStatus.CANCELLED)) {

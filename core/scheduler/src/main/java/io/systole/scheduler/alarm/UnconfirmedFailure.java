@@ -33,6 +33,8 @@ public record UnconfirmedFailure(
     /// slowest monitor.
     static final Duration QUIET_TIME = Duration.ofMinutes(10);
 
+    /// The stages of a false alarm, in their order. An alarm that is confirmed is an ordinary failure, and has no further
+    /// stage.
     public enum Stage {
         /// The monitors are to be repeated.
         OPEN,
@@ -59,7 +61,8 @@ public record UnconfirmedFailure(
         return stage == Stage.OPEN;
     }
 
-    /// Returns the fail count that each monitor would have without this alarm, by the name of its node attribute.
+    /// Returns the fail count that each monitor would have without this alarm, by the name of its node attribute. A count
+    /// that is too high for the note to hold exactly is left out.
     public SortedMap<String, Integer> realFailCounts() {
         var counts = new TreeMap<String, Integer>();
         for (Monitor monitor : monitors)
@@ -68,6 +71,7 @@ public record UnconfirmedFailure(
         return counts;
     }
 
+    /// Whether the monitors must be started again at this stage, to repeat the check or to record a new note.
     public boolean needsSteps() {
         return switch (stage) {
             case OPEN, REFUTED, EXPIRED -> true;

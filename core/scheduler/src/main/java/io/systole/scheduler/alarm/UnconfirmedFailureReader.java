@@ -40,6 +40,7 @@ public final class UnconfirmedFailureReader {
     private final String name;
     private final MonitorHistory history;
     private final int expectedExitCode;
+    /// The monitors of the present role that are repeated. If [#isRepeated] accepts none of them, the list has them all.
     private final List<Interval> monitors;
 
     private UnconfirmedFailureReader(
@@ -84,6 +85,7 @@ public final class UnconfirmedFailureReader {
         return Optional.empty();
     }
 
+    /// Returns `monitor-retries`. By default only the monitors of VMs are repeated.
     private static int retries(Primitive resource) {
         if (resource.isConnection() || resource.isRemoved()) return 0;
         // Dummy is for tests, where a failure is meant to count.
@@ -124,8 +126,8 @@ public final class UnconfirmedFailureReader {
         return history.lastFailure()
                 .filter(failure ->
                         !monitors.stream().allMatch(it -> history.hasSucceededSince(it, failure)))
-                .map(this::unanswered)
-                .orElseGet(this::answered);
+                .map(this::beforeRefutation)
+                .orElseGet(this::afterRefutation);
     }
 
     /// Whether the response to this failure may wait until the monitor has been repeated.
@@ -141,8 +143,9 @@ public final class UnconfirmedFailureReader {
     }
 
     /// Handles a failure after which not all monitors have succeeded. Returns empty if the failure counts.
-    private Optional<UnconfirmedFailure> unanswered(HistoryEntry failure) {
+    private Optional<UnconfirmedFailure> beforeRefutation(HistoryEntry failure) {
         MonitorRetry note = MonitorHistory.noteOf(failure).orElse(NO_NOTE);
+        // question() is the number of the retry, and 0 for an ordinary monitor.
         boolean isNew = note.question() == 0;
         boolean shouldRetry =
                 isNew
@@ -154,12 +157,13 @@ public final class UnconfirmedFailureReader {
                 Stage.OPEN, failure, note.alarms() + (isNew ? 1 : 0), note.question() + 1);
     }
 
+    /// Whether resources are stopped for lack of quorum, which must not wait for a repeated monitor.
     private boolean mustStopAtOnce() {
         return !inventory.cib().hasQuorum() && inventory.options().stopsWithoutQuorum();
     }
 
     /// Handles the stages after a false alarm: all monitors have succeeded since the failure, or the failure is already cleared.
-    private Optional<UnconfirmedFailure> answered() {
+    private Optional<UnconfirmedFailure> afterRefutation() {
         HistoryEntry last = history.results().getLast();
         List<MonitorRetry> notes = monitors.stream().flatMap(it -> noteOf(it).stream()).toList();
         // Without a note the monitors have recovered before they could be repeated.
@@ -167,6 +171,8 @@ public final class UnconfirmedFailureReader {
             return history.lastFailure()
                     .flatMap(_ -> unconfirmedFailure(Stage.REFUTED, last, 1, 0));
         int alarms = notes.stream().mapToInt(MonitorRetry::alarms).max().orElseThrow();
+        // A retry has succeeded. After the clearing, the monitors run with a note that has only the
+        // count of alarms, until the quiet time ends.
         if (notes.stream().anyMatch(it -> it.question() > 0))
             return unconfirmedFailure(Stage.REFUTED, last, alarms, 0);
         if (alarms == 0) return unconfirmedFailure(Stage.PAST, last, 0, 0);
@@ -180,8 +186,13 @@ public final class UnconfirmedFailureReader {
         return unconfirmedFailure(Stage.RECENT, last, alarms, 0);
     }
 
+    /// Creates the result, with the note that each monitor gets when it is started next.
+    ///
+    /// @param alarms how many alarms have occurred in a row
+    /// @param retry the number of the next retry; 0 if the monitors are not started as a retry
     private Optional<UnconfirmedFailure> unconfirmedFailure(
-            Stage stage, HistoryEntry since, int alarms, int question) {
+            Stage stage, HistoryEntry since, int alarms, int retry) {
+        // Until the failure is cleared, Pacemaker's fail count includes it.
         boolean isCounted = stage == Stage.OPEN || stage == Stage.REFUTED;
         var noted =
                 monitors.stream()
@@ -191,14 +202,15 @@ public final class UnconfirmedFailureReader {
                                         expectedExitCode,
                                         attribute("fail-count", it),
                                         new MonitorRetry(
-                                                alarms, question, realFailures(it, isCounted))))
+                                                alarms, retry, realFailures(it, isCounted))))
                         .toList();
         return Optional.of(
                 new UnconfirmedFailure(
                         resource, node, stage, timeOf(since), history.failures(), noted));
     }
 
-    /// Returns the monitor's fail count without the alarm. While the monitor has a note, no real failure has been added.
+    /// Returns the monitor's fail count without the alarm. The count in the monitor's last note is an upper limit, because
+    /// no real failure has been added since that note was made.
     private int realFailures(Interval monitor, boolean isAlarmCounted) {
         long count = number(attribute("fail-count", monitor));
         if (isAlarmCounted && hasRaisedAlarm(monitor)) count--;
@@ -209,13 +221,13 @@ public final class UnconfirmedFailureReader {
     /// Whether this monitor has raised the alarm. Its `last-failure` attribute decides, for two reasons: the fail count may lag
     /// behind the history, and in the history another monitor's failure may have replaced this monitor's.
     private boolean hasRaisedAlarm(Interval monitor) {
-        long counted = number(attribute("last-failure", monitor));
-        return counted == 0
+        long lastFailureTime = number(attribute("last-failure", monitor));
+        return lastFailureTime == 0
                 || history.results().stream()
                         .filter(it -> it.interval().equals(monitor))
                         .anyMatch(it ->
-                                counted > it.lastChange()
-                                        || (counted == it.lastChange()
+                                lastFailureTime > it.lastChange()
+                                        || (lastFailureTime == it.lastChange()
                                                 && history.failures().contains(it)));
     }
 
@@ -223,6 +235,7 @@ public final class UnconfirmedFailureReader {
         return history.lastOf(monitor).flatMap(MonitorHistory::noteOf);
     }
 
+    /// Returns the name of Pacemaker's node attribute for a monitor, such as `fail-count-web#monitor_10000`.
     private String attribute(String kind, Interval monitor) {
         return kind + "-" + name + "#monitor_" + monitor.millis();
     }

@@ -56,6 +56,8 @@ public final class Assigner {
                 .ifPresent(node -> context.builder.reserve(resource, node));
     }
 
+    /// Places the connections to remote nodes. A connection whose migration is half done prefers the target of that
+    /// migration.
     private static void assignConnections(List<Resource> topLevel, AssignmentContext context) {
         for (Resource resource : topLevel) {
             if (!isConnection(resource)) continue;

@@ -46,7 +46,9 @@ final class AssignmentBuilder implements PromotionBuilder {
     private final NodeLoads loads;
     private final NodeOrder order;
     private final NodeScores[] scores;
+    /// The resources whose placement is decided, even if the decision is that they get no node.
     private final BitSet assigned = new BitSet();
+    /// The resources that are being placed, between [#begin] and [#end]. This breaks loops of colocations.
     private final BitSet inAssignment = new BitSet();
     private final BitSet managed = new BitSet();
     private final BitSet blocked = new BitSet();
@@ -84,6 +86,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         for (Resource resource : inventory.all()) {
             int index = resource.index();
             var activity = situation.of(resource);
+            // Nothing may be done to a resource that a lost ticket freezes, or that is in doubt.
             boolean frozen = constraints.isFrozen(resource) || activity.isLocationUncertain();
             scores[index] = initialScores.of(resource).copy();
             scoresWhenPlaced[index] = Score.ZERO;
@@ -131,6 +134,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         return highest(resource, nextRoles);
     }
 
+    /// Returns the role of a primitive, or the highest role within a group or clone. As in Pacemaker, a bundle has no role.
     private static Role highest(Resource resource, Role[] roles) {
         return switch (resource) {
             case Primitive primitive -> roles[primitive.index()];
@@ -172,7 +176,8 @@ final class AssignmentBuilder implements PromotionBuilder {
     }
 
     /// Fixes a held resource on its node and in its role before anything else is placed, so that colocated resources
-    /// follow it and its capacity is taken.
+    /// follow it and its capacity is taken. Only a [Hold] keeps a promoted role; a directed move does not. A stop that was
+    /// requested for the resource is withdrawn.
     void hold(FixedPlacement hold) {
         Primitive resource = hold.resource();
         leaveOn(hold.node(), resource);
@@ -291,6 +296,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         children.set(clone.index(), instances);
     }
 
+    /// Records a line of scores for the explanation.
     @Override
     public void note(ScoreLine line) {
         scoreLines.add(line);
@@ -338,6 +344,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         utilizationLines.add(new UtilizationLine.Taken(resource, node, need));
     }
 
+    /// Decides that the resource gets no node. A resource with a fixed placement keeps its node instead.
     void placeNowhere(Primitive resource, AssignmentMode mode) {
         if (isHeld(resource)) return;
         unplace(resource);
@@ -403,8 +410,9 @@ final class AssignmentBuilder implements PromotionBuilder {
         return mustBeDemoted ? Role.UNPROMOTED : next;
     }
 
-    /// Returns the priority for the result. The choice of roles has changed the priorities of a promotable clone's instances for
-    /// its own use, so they get the clone's priority again. The members of a cloned group keep their changed priorities.
+    /// Returns the priority for the result. The choice of roles has used the priorities of a promotable clone's instances
+    /// to rank them for promotion, so they get the clone's priority again. The members of a cloned group keep their changed
+    /// priorities.
     private int finalPriority(Resource resource) {
         return resource.parent().orElse(null) instanceof Clone clone && clone.isPromotable()
                 ? clone.priority()

@@ -35,6 +35,7 @@ final class AssignmentContext {
     final DependentPreferences preferences;
     final ColocationScores colocationScores;
     final PromotionScores promotionScores;
+    /// Whether any host has reported that it can't run some VM. If none has, the search for a better host is skipped.
     final boolean hasUnfitHosts;
     private final BitSet choosingRoles = new BitSet();
     final Rebalancing rebalancing;
@@ -94,10 +95,14 @@ final class AssignmentContext {
                 && inventory.options().noQuorum() == NoQuorum.FREEZE;
     }
 
+    /// Records that the choice of the clone's roles has begun. If the clone is inside a bundle, the bundle's colocations
+    /// apply to it from now on.
     void beginRoleChoice(Clone clone) {
         choosingRoles.set(clone.index());
     }
 
+    /// Tells [ColocationPartners] how far placement has come, because the colocations that apply to a resource depend on
+    /// that.
     private final class Progress implements ColocationPartners.Progress {
         @Override
         public boolean isManaged(Resource resource) {

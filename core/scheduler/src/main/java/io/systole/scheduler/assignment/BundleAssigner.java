@@ -19,7 +19,7 @@ import java.util.Optional;
 /// Places a bundle: first the containers, like the instances of a clone, then the address, the connection and the inner
 /// resource of each replica.
 ///
-/// A second call for the same bundle repeats these steps, but the parts stay where they are.
+/// A second call for the same bundle repeats these steps, as in Pacemaker, but the parts stay where they are.
 final class BundleAssigner {
     private final AssignmentContext context;
     private final AssignmentBuilder builder;
@@ -38,7 +38,8 @@ final class BundleAssigner {
         for (Bundle.Replica replica : bundle.replicas()) containers.add(replica.container());
         containers = MergeSort.sorted(containers, context.instanceOrder());
         instances.assign(bundle, containers, containers.size(), bundle.perHost());
-        // Mark the inner clone as being assigned, so that its instances can be placed first.
+        // Placing an instance would place its whole clone first, unless that clone is marked as
+        // being placed.
         bundle.inner().ifPresent(builder::begin);
         for (Bundle.Replica replica : bundle.replicas()) assignParts(replica, wanted, mode);
         bundle.inner().ifPresent(builder::end);
@@ -82,6 +83,8 @@ final class BundleAssigner {
                         false));
     }
 
+    /// Confines an inner instance to the node that its container provides. It gets INFINITY there, unless it has reached
+    /// its `migration-threshold` on that node.
     private void restrictTo(Node inside, Primitive instance) {
         NodeScores scores = builder.scores(instance);
         for (Node node : scores.nodes()) {
@@ -98,6 +101,8 @@ final class BundleAssigner {
         return failures > 0 && failures >= threshold;
     }
 
+    /// Places the inner clone, on the bundle's own nodes only. Its instances already have their nodes, so this mainly
+    /// chooses their roles.
     private void assignInner(
             Clone inner, Bundle bundle, Optional<Node> wanted, AssignmentMode mode) {
         NodeScores scores = builder.scores(inner);

@@ -17,6 +17,7 @@ final class CloneAssigner {
     private final AssignmentContext context;
     private final AssignmentBuilder builder;
     private final InstanceAssigner instances;
+    /// The clones whose promotion scores have been added, which must happen only once.
     private final BitSet withPromotionScores = new BitSet();
 
     CloneAssigner(AssignmentContext context, InstanceAssigner instances) {
@@ -25,6 +26,7 @@ final class CloneAssigner {
         this.instances = instances;
     }
 
+    /// Places the primaries of the clone, and then its instances. Returns empty, because a clone has no node of its own.
     Optional<Node> assign(Clone clone, Optional<Node> wanted, AssignmentMode mode) {
         if (!builder.isUnassigned(clone) || builder.isInAssignment(clone)) return Optional.empty();
         builder.begin(clone);
@@ -32,6 +34,7 @@ final class CloneAssigner {
             withPromotionScores.set(clone.index());
             context.promotionScores.addTo(clone, builder);
         }
+        // The primaries are only placed here. Each instance applies the colocations itself.
         for (Colocation colocation : context.partners.thisWith(clone))
             context.assign(colocation.primary(), wanted, mode);
         for (Colocation colocation : context.partners.withThis(clone))
@@ -46,6 +49,8 @@ final class CloneAssigner {
         return Optional.empty();
     }
 
+    /// Adds the preferences of a colocation's dependent to the clone's scores. They must not ban a node, because a negative
+    /// score of the clone would keep all instances off that node.
     private void addPreferences(Clone clone, Colocation colocation) {
         if (!context.influence.affectsPrimary(colocation)) return;
         builder.changeScores(

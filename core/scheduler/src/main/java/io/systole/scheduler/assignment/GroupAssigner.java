@@ -19,6 +19,8 @@ final class GroupAssigner {
         this.builder = context.builder;
     }
 
+    /// Returns the node of the first member that gets one. Empty if the members need not share a node, or if the group is
+    /// already placed or being placed.
     Optional<Node> assign(Group group, Optional<Node> wanted, AssignmentMode mode) {
         if (!builder.isUnassigned(group) || builder.isInAssignment(group)) return Optional.empty();
         if (group.children().isEmpty()) {

@@ -26,7 +26,7 @@ final class InstanceAssigner {
     void assign(Resource parent, List<Resource> instances, int total, int perNode) {
         var limits = new Limits(total, perNode);
         builder.scores(parent).resetCounters();
-        int held = countHeld(parent, instances);
+        int held = assignHeld(parent, instances);
         int placed = held + keepOnCurrentNodes(parent, instances, limits, held);
         for (Resource instance : instances) {
             if (!builder.isUnassigned(instance)) continue;
@@ -43,8 +43,9 @@ final class InstanceAssigner {
         }
     }
 
-    /// Counts the held instances, which already have their node. An instance counts as held if any part of it is.
-    private int countHeld(Resource parent, List<Resource> instances) {
+    /// Completes the placement of the held instances, counts them on their nodes, and returns their number. An instance
+    /// counts as held if any part of it is.
+    private int assignHeld(Resource parent, List<Resource> instances) {
         int held = 0;
         for (Resource instance : instances) {
             if (!builder.isHeld(instance)) continue;
@@ -56,17 +57,19 @@ final class InstanceAssigner {
         return held;
     }
 
+    /// Leaves running instances on their nodes, but no more on one node than an even spread would put there. Returns how
+    /// many instances it has placed.
     private int keepOnCurrentNodes(
             Resource parent, List<Resource> instances, Limits limits, int held) {
         int available = 0;
         for (Node node : builder.scores(parent).nodes()) if (builder.isUsable(node)) available++;
-        int optimal = Math.max(1, available == 0 ? 1 : limits.total() / available);
+        int evenShare = Math.max(1, available == 0 ? 1 : limits.total() / available);
         int placed = 0;
         for (Resource instance : instances) {
             if (held + placed >= limits.total()) break;
-            var current = nodeToKeep(instance, parent, optimal);
+            var current = nodeToKeep(instance, parent, evenShare);
             if (current.isPresent()
-                    && keep(
+                    && tryCurrentNode(
                             instance,
                             current.get(),
                             parent,
@@ -78,7 +81,7 @@ final class InstanceAssigner {
 
     /// The instance's current node. Empty if the instance has failed, or if the node can't be used or has its share of
     /// instances.
-    private Optional<Node> nodeToKeep(Resource instance, Resource parent, int optimal) {
+    private Optional<Node> nodeToKeep(Resource instance, Resource parent, int evenShare) {
         var activity = context.situation.of(instance);
         if (!builder.isUnassigned(instance) || !activity.isActive() || activity.failed())
             return Optional.empty();
@@ -88,7 +91,7 @@ final class InstanceAssigner {
                     var condition = builder.of(node);
                     if (!condition.isUsable() || condition.recordScore().isNegative()) return false;
                     NodeScores scores = builder.scores(parent);
-                    return !scores.has(node) || scores.counter(node) < optimal;
+                    return !scores.has(node) || scores.counter(node) < evenShare;
                 });
     }
 
@@ -97,7 +100,7 @@ final class InstanceAssigner {
     /// If the instance gets another node instead, that place is reserved for other instances and the attempt is repeated, at most
     /// `budget` times. Once the preferred node is full of reservations, the instance is banned from it, and may get its current
     /// node.
-    private boolean keep(
+    private boolean tryCurrentNode(
             Resource instance, Node current, Resource parent, Limits limits, int budget) {
         if (!builder.isOpen(current, builder.scores(instance))) return false;
         var saved = new SavedScores(instance);

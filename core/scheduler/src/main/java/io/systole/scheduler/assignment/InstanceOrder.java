@@ -17,6 +17,9 @@ import java.util.Optional;
 /// Decides which instance of a clone (or container of a bundle) is placed first: the one that has most reason to stay
 /// where it is.
 ///
+/// The criteria and their sequence are Pacemaker's. An instance comes first if it is active on fewer nodes, is not
+/// banned from its node, has a higher priority, or is active at all. [#compareActive] decides the remaining ties.
+///
 /// Inactive instances all compare as equal, so this is no strict order; sort with `MergeSort` only.
 final class InstanceOrder implements Comparator<Resource> {
     private final AssignmentContext context;
@@ -50,6 +53,8 @@ final class InstanceOrder implements Comparator<Resource> {
 
     private record ActiveInstance(Resource instance, Node node) {}
 
+    /// Prefers, in this sequence: a usable node, a node that the parent has a score for, a node with fewer instances so
+    /// far, an instance that has not failed, a higher score from colocations, and a lower instance number.
     private int compareActive(ActiveInstance a, ActiveInstance b) {
         int byUse =
                 Boolean.compare(
@@ -113,6 +118,7 @@ final class InstanceOrder implements Comparator<Resource> {
         return scores.of(active.node());
     }
 
+    /// Returns the number at the end of an instance (`db:2`) or of a container (`web-podman-2`).
     static long number(Resource instance) {
         String id = instance.id();
         int colon = id.lastIndexOf(':');

@@ -35,10 +35,12 @@ final class NodeLoads implements NodeOrder.Load {
             conditions.add(situation.of(node));
             free.add(Utilization.read(node.utilization()));
         }
-        for (RecoveryNeed.FencingWanted demand : constraints.demands()) fence(demand);
+        for (RecoveryNeed.FencingWanted demand : constraints.demands()) markForFencing(demand);
     }
 
-    private void fence(RecoveryNeed.FencingWanted demand) {
+    /// Marks a node that must be fenced because of a lost ticket; a guest node is reset instead. A node that is already
+    /// unclean keeps its reason for fencing, unless it was to be evacuated first: the new demand allows no such delay.
+    private void markForFencing(RecoveryNeed.FencingWanted demand) {
         Node node = demand.node();
         var before = of(node);
         if (node.isGuest()) {
@@ -63,7 +65,7 @@ final class NodeLoads implements NodeOrder.Load {
         unusable = null;
     }
 
-    /// In natural name order.
+    /// Returns the nodes that can't run new resources, in natural name order.
     List<Node> unusable() {
         if (unusable == null)
             unusable = inventory.nodes().stream().filter(node -> !isUsable(node)).toList();
@@ -74,7 +76,7 @@ final class NodeLoads implements NodeOrder.Load {
         return conditions.get(node.index());
     }
 
-    /// By node index.
+    /// Returns the conditions of all nodes, by node index.
     List<NodeCondition> conditions() {
         return conditions;
     }
@@ -113,7 +115,7 @@ final class NodeLoads implements NodeOrder.Load {
         return resources[node.index()];
     }
 
-    /// All nodes except those inside bundles.
+    /// Returns the nodes whose capacity the utilization output lists: all except those inside bundles.
     List<Node> withReportedCapacity() {
         return inventory.nodes().stream().filter(node -> node.kind() != Node.Kind.BUNDLE).toList();
     }

@@ -38,7 +38,9 @@ final class PreferenceOnlyMoves {
         this.applies = context.inventory.policy().has(Behavior.IGNORE_MERE_PREFERENCES);
     }
 
-    /// Returns the node to take, given that the scores alone would choose `best`.
+    /// Returns the node to take, given that the scores alone would choose `best`. That is the current node (`home`) if
+    /// moving would stop a service, and no better node is called for by more than a preference. The skipped move is then
+    /// recorded, so that operators can be told of it.
     Node choose(Primitive primitive, Node best) {
         var activity = situation.of(primitive);
         if (!applies
@@ -60,24 +62,25 @@ final class PreferenceOnlyMoves {
                 together.stream()
                         .filter(it -> mustKeepRunning(it, home))
                         .findFirst()
-                        .or(() -> drivenAway(together, best));
+                        .or(() -> serviceDrivenAway(together, best));
         if (spared.isEmpty()) return best;
         Predicate<Node> mustMoveTo =
                 node ->
-                        isForced(together, home, node)
+                        hasForcingLocation(together, home, node)
                                 || nonPreferencePoints(scores, node)
                                         > nonPreferencePoints(scores, home);
         if (mustMoveTo.test(best)) return best;
+        // Only a preference speaks for the best node, but the resource may have to move to another.
         for (Node node : builder.order().sorted(scores, Optional.of(home)))
             if (builder.isOpen(node, scores)
                     && scores.of(node).compareTo(scores.of(home)) > 0
                     && mustMoveTo.test(node)) return node;
-        note(together, home, new SkippedMove(primitive, best, spared.get()));
+        recordSkipped(together, home, new SkippedMove(primitive, best, spared.get()));
         return home;
     }
 
-    /// Whether the promoted instance keeps its role although the rival instance has a higher score. It does so to avoid the stop
-    /// of a service that must run with the promoted role.
+    /// Whether the promoted instance keeps its role although the rival instance has a higher score. It does so to avoid the
+    /// stop of a service that must run with the promoted role. If so, this also records the skipped move.
     boolean keepsRole(Resource promoted, Resource rival) {
         Node home = builder.location(promoted).orElseThrow();
         Node target = builder.location(rival).orElseThrow();
@@ -85,6 +88,7 @@ final class PreferenceOnlyMoves {
                 || promoted.isBundled()
                 || mayRelocate(promoted)
                 || !promoted.primitives().stream().allMatch(it -> mayRunOn(it, home))) return false;
+        // A promoted role that is itself colocated with something follows its colocation.
         if (context.partners.thisWith(promoted).stream()
                 .anyMatch(it -> it.dependentRole() == Role.PROMOTED)) return false;
         var together = new LinkedHashSet<Primitive>();
@@ -96,13 +100,13 @@ final class PreferenceOnlyMoves {
         together.addAll(promoted.primitives());
         if (spared.isEmpty()
                 || context.inventory.nodes().stream()
-                        .anyMatch(node -> builder.isUsable(node) && isForced(together, home, node)))
+                        .anyMatch(node -> builder.isUsable(node) && hasForcingLocation(together, home, node)))
             return false;
-        note(together, home, new SkippedMove(spared.get(), target, spared.get()));
+        recordSkipped(together, home, new SkippedMove(spared.get(), target, spared.get()));
         return true;
     }
 
-    private void note(Set<Primitive> together, Node home, SkippedMove move) {
+    private void recordSkipped(Set<Primitive> together, Node home, SkippedMove move) {
         for (Primitive member : together) if (mayRunOn(member, home)) builder.note(member, move);
     }
 
@@ -123,7 +127,7 @@ final class PreferenceOnlyMoves {
 
     /// Returns a service that would have to leave the node if the resources `together` moved there: either because of a negative
     /// colocation, or because they would take the service's room.
-    private Optional<Primitive> drivenAway(Set<Primitive> together, Node node) {
+    private Optional<Primitive> serviceDrivenAway(Set<Primitive> together, Node node) {
         var rival =
                 together.stream()
                         .flatMap(it -> it.lineage().stream())
@@ -154,7 +158,7 @@ final class PreferenceOnlyMoves {
     }
 
     /// Whether the locations that come from requests, time, health or node attributes favour the target.
-    private boolean isForced(Set<Primitive> together, Node home, Node target) {
+    private boolean hasForcingLocation(Set<Primitive> together, Node home, Node target) {
         var nodeScores =
                 together.stream()
                         .flatMap(it -> it.lineage().stream())
@@ -185,6 +189,8 @@ final class PreferenceOnlyMoves {
                 .sum();
     }
 
+    /// Whether this is a healthy service on the node that a move would stop, and that is protected from such a stop.
+    /// Resources that can migrate, fence devices, connections and instances follow their scores.
     private boolean mustKeepRunning(Primitive service, Node node) {
         return isOutsideClonesAndBundles(service)
                 && !service.isMigratable()

@@ -39,6 +39,7 @@ final class PrimitiveAssigner {
 
     Optional<Node> assign(Primitive primitive, Optional<Node> wanted, AssignmentMode mode) {
         Collective parent = primitive.parent().orElse(null);
+        // A member or instance is placed as a part of its parent, which usually places it, too.
         if (parent != null && !builder.isInAssignment(parent)) context.assign(parent, wanted, mode);
         if (!builder.isUnassigned(primitive)) return builder.node(primitive);
         if (builder.isInAssignment(primitive)) return Optional.empty();
@@ -46,6 +47,7 @@ final class PrimitiveAssigner {
         applyColocations(primitive);
         limitRole(primitive);
         builder.noteScores(ScoreLine.Stage.PRIMITIVE, primitive);
+        // As in Pacemaker, no resource is managed while fencing is enabled but has no device.
         boolean cantFence =
                 context.inventory.options().fencingEnabled() && !context.inventory.hasFenceDevice();
         if (cantFence) builder.markUnmanaged(primitive);
@@ -76,6 +78,8 @@ final class PrimitiveAssigner {
             if (!colocation.score().isMandatory()) addPreferences(primitive, colocation);
     }
 
+    /// Applies a colocation to its dependent, after placing the primary if necessary. As in Pacemaker, two kinds are undone
+    /// if they would leave no node: one that concerns only the dependent's promoted role, and an optional negative one.
     private void applyColocation(Primitive primitive, Colocation colocation) {
         boolean mayBeIgnored =
                 colocation.dependentRole() == Role.PROMOTED
@@ -103,6 +107,8 @@ final class PrimitiveAssigner {
                         IfNoNodeLeft.ROLL_BACK));
     }
 
+    /// Bans a resource that should be stopped from all nodes, and keeps its role from rising while a lost quorum freezes
+    /// it.
     private void limitRole(Primitive primitive) {
         Role next = builder.nextRole(primitive);
         if (next == Role.STOPPED) builder.banFromAllNodes(primitive, Cause.ROLE, "target-role");
@@ -110,6 +116,8 @@ final class PrimitiveAssigner {
             builder.decideRole(primitive, builder.currentRole(primitive));
     }
 
+    /// Gives the resource its node. An unmanaged resource stays where it is, and an unfinished migration may dictate the
+    /// node. Otherwise the scores decide.
     private void decide(Primitive primitive, Optional<Node> wanted, AssignmentMode mode) {
         if (!builder.isManaged(primitive)) {
             builder.decideRole(primitive, builder.currentRole(primitive));
@@ -128,13 +136,15 @@ final class PrimitiveAssigner {
         }
     }
 
+    /// Takes the best node that has enough capacity. If there is none, the resource gets no node, except in the cases of
+    /// [#isOnlyWaiting] and [#hostOfVm].
     private void choose(Primitive primitive, Optional<Node> wanted, AssignmentMode mode) {
         CapacityFilter capacity = checkCapacity(primitive);
         for (Node node : capacity.tooSmall())
             builder.scores(primitive).ban(node, Cause.CAPACITY, "");
         if (!builder.isUnassigned(primitive)) return;
         var target = wanted.or(capacity::recommended);
-        best(primitive, builder.scores(primitive), target)
+        bestNode(primitive, builder.scores(primitive), target)
                 .map(node -> preferFit(primitive, node))
                 .filter(node -> isAcceptable(primitive, node))
                 .map(node -> context.preferenceOnlyMoves.choose(primitive, node))
@@ -204,6 +214,7 @@ final class PrimitiveAssigner {
         return CapacityFilter.need(together, builder::need, builder);
     }
 
+    /// Whether the resource may be placed on the node. As in Pacemaker, a guest node is accepted whatever its state.
     private boolean isAcceptable(Primitive primitive, Node node) {
         return !builder.scores(primitive).of(node).isNegative()
                 && (builder.isUsable(node) || node.isGuest());
@@ -222,12 +233,14 @@ final class PrimitiveAssigner {
         if (!unfit.contains(best)) return best;
         NodeScores scores = builder.scores(primitive).copy();
         unfit.forEach(node -> scores.ban(node, Cause.MIGRATION, ""));
-        return best(primitive, scores, Optional.empty())
+        return bestNode(primitive, scores, Optional.empty())
                 .filter(node -> !unfit.contains(node) && isAcceptable(primitive, node))
                 .orElse(best);
     }
 
-    private Optional<Node> best(Primitive primitive, NodeScores scores, Optional<Node> wanted) {
+    /// Returns the node with the highest score. On a tie the wanted node wins, and then the current node if [#mayStay]
+    /// allows it.
+    private Optional<Node> bestNode(Primitive primitive, NodeScores scores, Optional<Node> wanted) {
         var current = context.situation.currentNode(primitive);
         List<Node> sorted = builder.order().sorted(scores, current);
         if (sorted.isEmpty()) return Optional.empty();
@@ -245,8 +258,9 @@ final class PrimitiveAssigner {
         return Optional.of(best);
     }
 
-    /// Whether the current node wins against equally good ones. In Pacemaker it does only with a positive score;
-    /// otherwise the emptier node wins.
+    /// Whether the current node wins against equally good ones. In Pacemaker it does only with a positive score, and never
+    /// for an instance of a unique clone; otherwise the emptier node wins. Under `continuity` it also wins if [Rebalancing]
+    /// finds the move not worthwhile.
     private boolean mayStay(Primitive primitive, Node best, Score highest, Node current) {
         boolean inUniqueClone =
                 primitive.parent().orElse(null) instanceof Clone clone && clone.isUnique();

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Sorts the top-level resources for placement if nodes have limited capacity: by priority, then by the score of the current
-/// node, then by the scores of the best nodes.
+/// node, then by the scores of the best nodes. The order is Pacemaker's. It matters because earlier resources get the
+/// capacity first.
 final class ResourceOrder {
     private final AssignmentContext context;
     private final List<Node> bestNodes;

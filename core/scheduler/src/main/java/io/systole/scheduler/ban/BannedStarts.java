@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /// definition, disks or state there. A running VM may still stay on such a node or migrate to it. So a running VM is banned only
 /// after a plan has tried to start it on one.
 public record BannedStarts(Situation situation) {
-    /// Returns the bans for the VMs that run nowhere. These bans apply from the first planning round.
+    /// Returns the bans for the VMs that run nowhere, or only on lost nodes. These bans apply from the first planning
+    /// round.
     public List<Holds.Ban> standing() {
         return vmsWithStartBans()
                 .filter(vm ->
@@ -29,6 +30,7 @@ public record BannedStarts(Situation situation) {
                 .toList();
     }
 
+    /// Adds the bans for the VMs that the reviewed plan starts on a forbidden node.
     public static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var starts = new BannedStarts(review.situation());
         return found.withBans(
@@ -42,6 +44,8 @@ public record BannedStarts(Situation situation) {
                 .map(Primitive.class::cast);
     }
 
+    /// Returns bans if the plan boots the VM on a forbidden node. They cover that node, and the other forbidden nodes
+    /// except those on which the VM is active, because it may stay there.
     private Stream<Holds.Ban> bans(Primitive vm, PlanReview review) {
         List<Node> homes = situation.of(vm).active();
         var actions = review.analysis().chosen(vm);

@@ -29,7 +29,8 @@ record LateDependency(ImpactAnalysis analysis, Needs needs) implements TargetRul
                 .map(BanReason.StartsAfterFencing::new);
     }
 
-    /// Returns the actions that the migration should wait for, but doesn't, because their orders were disabled.
+    /// Returns the actions that the migration should wait for, but doesn't, because their orders were disabled and no other
+    /// order takes their place.
     private Stream<PlannedAction> droppedInputs(PlannedAction migration) {
         var inputs = analysis.plan().inputs(migration);
         return inputs.stream()

@@ -10,10 +10,13 @@ import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
 
-/// Rejects a target that has room too late. The VM must leave its host before that host is fenced, but a resource on the target
-/// makes room only after the fencing, as an instance of a clone with notifications does.
+/// Rejects a migration target on which capacity becomes free too late for an evacuation. The VM must leave its host before
+/// that host is fenced. But the resources that are to make room on the target stop only after the fencing, which is the
+/// case for instances of a clone with notifications.
 final class OccupiedTarget implements TargetRule {
     private final Situation situation;
+    /// The arrivals that must wait for other resources, the residents, to leave the target. Empty unless a node is being
+    /// evacuated.
     private final List<Deadlock.Conflict> conflicts;
 
     OccupiedTarget(PlanReview review) {

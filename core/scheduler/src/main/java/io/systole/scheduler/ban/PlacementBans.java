@@ -30,7 +30,7 @@ public record PlacementBans(Situation situation, Assignment assignment, RunningR
             for (Colocation colocation : running.colocations(hold.resource())) {
                 if (colocation.score().isMinusInfinity()) keepOff(colocation, hold, bans);
                 if (isStartedElsewhere(colocation, hold))
-                    bans.addAll(allBut(hold.node(), (Primitive) colocation.primary(), hold));
+                    bans.addAll(banFromAllBut(hold.node(), (Primitive) colocation.primary(), hold));
             }
         return bans;
     }
@@ -41,10 +41,10 @@ public record PlacementBans(Situation situation, Assignment assignment, RunningR
         for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
             if (end.includes(hold.resource())) continue;
             end.forEachPrimitive(other -> {
-                boolean comes =
+                boolean movesThere =
                         assignment.node(other).filter(hold.node()::equals).isPresent()
                                 && !situation.of(other).active().contains(hold.node());
-                if (comes)
+                if (movesThere)
                     bans.add(
                             new Holds.Ban(
                                     other, hold.node(), new BanReason.Excluded(hold.resource())));
@@ -65,7 +65,7 @@ public record PlacementBans(Situation situation, Assignment assignment, RunningR
                 && !assignment.scores(primary).of(hold.node()).isNegative();
     }
 
-    private List<Holds.Ban> allBut(Node only, Primitive resource, FixedPlacement hold) {
+    private List<Holds.Ban> banFromAllBut(Node only, Primitive resource, FixedPlacement hold) {
         return situation.inventory().nodes().stream()
                 .filter(node -> node != only)
                 .map(node ->

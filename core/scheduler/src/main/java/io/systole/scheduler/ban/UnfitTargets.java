@@ -47,6 +47,8 @@ public record UnfitTargets(PlanReview review) {
                 .toList();
     }
 
+    /// Returns a hold if the plan interrupts a VM that is banned from a usable but unfit host. There is no hold if a
+    /// failure or a request causes the interruption.
     private Optional<Hold> hold(Interruption interruption) {
         Primitive vm = interruption.resource();
         var cause = interruption.cause().kind();
@@ -54,6 +56,7 @@ public record UnfitTargets(PlanReview review) {
                 || cause.isForced()
                 || cause.isRequested()
                 || !review.running().canBeHeld(vm)) return Optional.empty();
+        // If the VM is interrupted although it is already held, the hold must be stricter.
         var strength =
                 review.holds().holdOf(vm).isPresent() ? Strength.KEEP_RUNNING : Strength.KEEP_NODE;
         List<Node> banned =

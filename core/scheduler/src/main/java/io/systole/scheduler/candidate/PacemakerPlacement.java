@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 public final class PacemakerPlacement {
     private final Situation situation;
     private final ConstraintIndex constraints;
+    /// The first placement of `continuity`.
     private final Assignment own;
 
     /// Pacemaker's node, if any, for each resource that is free to be placed.
@@ -60,7 +61,7 @@ public final class PacemakerPlacement {
                                             ::add));
         for (Resource top : own.topLevel())
             if (top instanceof Clone clone && !clone.isUnique()) readInstances(clone, byName);
-            else top.forEachPrimitive(it -> read(it, nodesOf(it, byName).stream().findFirst()));
+            else top.forEachPrimitive(it -> adoptIfAllowed(it, nodesOf(it, byName).stream().findFirst()));
     }
 
     private static List<Node> nodesOf(Primitive resource, Map<String, List<Node>> byName) {
@@ -83,11 +84,13 @@ public final class PacemakerPlacement {
                     kept.containsKey(instance) || left.isEmpty()
                             ? Optional.ofNullable(kept.get(instance))
                             : Optional.of(left.removeFirst());
-            instance.forEachPrimitive(it -> read(it, node.filter(nodesOf(it, byName)::contains)));
+            instance.forEachPrimitive(it -> adoptIfAllowed(it, node.filter(nodesOf(it, byName)::contains)));
         }
     }
 
-    private void read(Primitive resource, Optional<Node> node) {
+    /// Records Pacemaker's choice for a resource, if `continuity` allows that node and is free to place the resource. It is
+    /// not free if the resource is bundled, unmanaged, to be stopped, or bound to a node by its migration.
+    private void adoptIfAllowed(Primitive resource, Optional<Node> node) {
         var activity = situation.of(resource);
         boolean isFree =
                 !resource.isBundled()
@@ -128,18 +131,18 @@ public final class PacemakerPlacement {
         List<Primitive> spared = spared(best, cost);
         if (spared.isEmpty()) return List.of();
         var purpose = new DirectedMove.Spares(spared.getFirst(), isDown(spared.getFirst(), best));
-        Holds few = withDirectedMoves(own.holds(), withPrimaries(spared).stream(), purpose);
+        Holds forSpared = withDirectedMoves(own.holds(), withPrimaries(spared).stream(), purpose);
         Holds running =
-                withDirectedMoves(few, nodes.keySet().stream().filter(this::keepsRunning), purpose);
+                withDirectedMoves(forSpared, nodes.keySet().stream().filter(this::keepsRunning), purpose);
         Holds all =
                 withDirectedMoves(running, nodes.keySet().stream(), purpose)
-                        .with(List.of(), displaced(purpose));
+                        .with(List.of(), bansForUnplaced(purpose));
         // A drain is no emergency: resources held on a node on standby may stay there.
         var waiting =
                 best.assignment().holds().inPlace().stream()
                         .filter(it -> situation.of(it.node()).standby())
                         .toList();
-        return Stream.of(few.with(waiting, List.of()), running, all).distinct().toList();
+        return Stream.of(forSpared.with(waiting, List.of()), running, all).distinct().toList();
     }
 
     private static boolean isDown(Primitive resource, ImpactAnalysis best) {
@@ -156,6 +159,7 @@ public final class PacemakerPlacement {
         return nodes.getOrDefault(resource, Optional.empty());
     }
 
+    /// Whether Pacemaker's placement lets the resource run on: it stays on its node, or can migrate to the new one.
     private boolean keepsRunning(Primitive resource) {
         var activity = situation.of(resource);
         return isUp(resource)
@@ -193,7 +197,7 @@ public final class PacemakerPlacement {
 
     /// Returns bans for the resources to which Pacemaker gives no node. A running resource is banned only from its current node,
     /// so that it may still find another. A resource that is down is banned from all nodes.
-    private List<Holds.Ban> displaced(DirectedMove.Spares purpose) {
+    private List<Holds.Ban> bansForUnplaced(DirectedMove.Spares purpose) {
         var bans = new ArrayList<Holds.Ban>();
         for (Primitive resource : nodes.keySet())
             if (target(resource).isEmpty())

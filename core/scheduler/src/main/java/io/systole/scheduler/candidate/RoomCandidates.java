@@ -34,7 +34,8 @@ public final class RoomCandidates {
     }
 
     /// Returns the present holds. If a service would be stopped because other resources take its room, adds fixed placements that
-    /// keep the service on its node, and likewise every resource that the plan does not move.
+    /// keep the service on its node, and likewise every resource that the plan does not move. Resources whose node is
+    /// decided by an unfinished migration are left alone.
     public Holds withRoomKept(ImpactAnalysis analysis) {
         var assignment = analysis.assignment();
         var review = planner.review(analysis);

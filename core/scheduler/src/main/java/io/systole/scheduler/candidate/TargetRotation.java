@@ -43,7 +43,8 @@ public final class TargetRotation {
                 !assignment.of(source).isUsable()
                         || assignment.initialScores(vm).of(source).isNegative();
         if (chosen.isEmpty() || !mustLeave || migrations.decidesNode()) return List.of();
-        List<Node> later =
+        // until() is the end of the backoff for that target.
+        List<Node> triedLast =
                 migrations.failedTargets().stream()
                         .filter(it -> !it.until().isBefore(chosen.get().until()))
                         .map(AvoidedTarget::target)
@@ -53,10 +54,10 @@ public final class TargetRotation {
                 situation.inventory().nodes().stream()
                         .anyMatch(it ->
                                 it != source
-                                        && !later.contains(it)
+                                        && !triedLast.contains(it)
                                         && assignment.of(it).isUsable());
         return hasOther
-                ? later.stream()
+                ? triedLast.stream()
                         .map(it -> new Holds.Ban(vm, it, new BanReason.TriedLast()))
                         .toList()
                 : List.of();

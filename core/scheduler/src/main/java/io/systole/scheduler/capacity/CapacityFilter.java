@@ -50,6 +50,8 @@ public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
         var tooSmallForAll = tooSmall(open, needOfAll, free);
         if (tooSmallForAll.size() < open.size())
             return new CapacityFilter(tooSmallForAll, Optional.empty());
+        // Pacemaker breaks a tie by the order of its hash table. Under continuity a tie recommends
+        // no node, so that it gives a resource no reason to move.
         var recommended =
                 policy.has(Behavior.BALANCE_CALMLY)
                         ? mostCapable(open, free)
@@ -68,7 +70,7 @@ public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
         return small;
     }
 
-    /// Returns the first of several equally capable nodes.
+    /// Returns the node with the most free capacity; on a tie, the first of them.
     private static Optional<Node> firstMostCapable(
             List<Node> nodes, Function<Node, Utilization> free) {
         return nodes.stream()
@@ -76,7 +78,7 @@ public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
                         free.apply(node).compareFreeCapacity(free.apply(best)) < 0 ? node : best);
     }
 
-    /// Returns nothing if several nodes are equally capable.
+    /// Returns the node with the most free capacity; empty on a tie.
     private static Optional<Node> mostCapable(List<Node> nodes, Function<Node, Utilization> free) {
         Optional<Node> best = Optional.empty();
         boolean tied = false;

@@ -49,6 +49,8 @@ final class CapacityNeed {
         };
     }
 
+    /// Adds up the members that are not placed yet, except those in the set, which are counted on their own. If the members
+    /// need not share a node and the group is not cloned, only the first member counts.
     private Utilization ofGroup(Group group) {
         Utilization sum = Utilization.NONE;
         boolean countsAllMembers = group.isCollocated() || group.parent().isPresent();

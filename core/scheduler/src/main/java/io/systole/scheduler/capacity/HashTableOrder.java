@@ -21,6 +21,8 @@ final class HashTableOrder {
                 iterationOrder(nodes)); // every resource has a copy of the first table
     }
 
+    /// Inserts the nodes into a simulated hash table with open addressing, and returns them in the order of its slots. The
+    /// constants for hashing and growth here and below serve only to reproduce the observed order.
     private static List<Node> iterationOrder(List<Node> nodes) {
         @Nullable Node[] table = new Node[SMALLEST];
         int count = 0;

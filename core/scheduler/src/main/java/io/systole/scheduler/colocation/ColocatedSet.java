@@ -34,6 +34,9 @@ public final class ColocatedSet {
         return new ArrayList<>(set.members);
     }
 
+    /// Adds the resource, and follows its mandatory colocations in both directions. As in Pacemaker, only those dependents
+    /// of a clone are followed that are clones, too. Other dependents may run with any instance, and so need no room on
+    /// this node.
     private void collect(Resource resource) {
         if (resource instanceof Group group
                 && (group.isCollocated() || group.parent().isPresent())) {
@@ -64,6 +67,7 @@ public final class ColocatedSet {
         follow(colocation, dependent, primary, primary);
     }
 
+    /// Collects `next`, one of the two resources, if the colocation forces them onto the same node.
     private void follow(
             Colocation colocation, Resource dependent, Resource primary, Resource next) {
         if (!colocation.score().isInfinity()) return;

@@ -9,10 +9,11 @@ import io.systole.scheduler.placement.Placements;
 
 /// The effect that a colocation has on its dependent at the current point of placement.
 enum ColocationEffect {
+    /// The colocation has no effect now: its primary is not placed yet, its dependent already is, or the roles don't match.
     NOTHING,
-    /// The node of the dependent.
+    /// The colocation affects the choice of a node for the dependent.
     LOCATION,
-    /// The role of the dependent, which is placed already.
+    /// The dependent is a promotable instance that is already placed, so the colocation affects the choice of its role.
     ROLE;
 
     /// Returns the effect under the placements so far.

@@ -22,6 +22,7 @@ import java.util.Set;
 /// Applies a colocation constraint to its dependent resource.
 ///
 /// It changes the dependent's scores for nodes or, if the dependent is placed already, its priority for promotion.
+/// The rule depends on the kind of the primary, and is the same as in Pacemaker in each case.
 public final class ColocationScores {
     private final Placements placements;
     private final SamePlace places;
@@ -53,6 +54,9 @@ public final class ColocationScores {
         return calculation.effect(calculation.towardsOne(colocation.primary()));
     }
 
+    /// One application of a colocation. Each `towards…` method handles one kind of primary. It updates the fields, and
+    /// returns what the colocation adds to the dependent's priority for promotion, which is zero if only the node scores
+    /// change.
     private final class Calculation {
         private final Colocation colocation;
         private final Primitive dependent;
@@ -94,10 +98,12 @@ public final class ColocationScores {
                     where.ifPresentOrElse(node -> addOrBan(primary, node), this::subtractFromAll);
                     yield Score.ZERO;
                 }
-                case ROLE -> promote(primary, where);
+                case ROLE -> adjustPromotionPriority(primary, where);
             };
         }
 
+        /// Lets one member stand for the group. For a score of INFINITY that is the last member, which runs only if the
+        /// whole group does. Such a colocation is ignored if the members need not share a node.
         private Score towardsGroup(Group group) {
             if (placements.isUnassigned(group) || group.children().isEmpty()) return Score.ZERO;
             if (group.isCollocated())
@@ -111,6 +117,9 @@ public final class ColocationScores {
             return total;
         }
 
+        /// Applies the first rule that fits: a colocation with one role considers only the instances in that role,
+        /// interleaved clones are paired by node, INFINITY allows any node with an instance, and any other score is applied
+        /// for each instance.
         private Score towardsClone(Clone clone) {
             if (placements.isUnassigned(clone)) return Score.ZERO;
             if (clone.isPromotable() && colocation.primaryRole() != Role.UNKNOWN) {
@@ -123,7 +132,7 @@ public final class ColocationScores {
             if (isInterleavedWith(clone))
                 return towardsMatching(matchingInstances.of(dependent, clone));
             if (score.isInfinity()) {
-                keepOn(nodesOf(clone));
+                banAllBut(nodesOf(clone));
                 return Score.ZERO;
             }
             return towardsEach(placements.children(clone));
@@ -140,6 +149,8 @@ public final class ColocationScores {
             };
         }
 
+        /// Applies the colocation to the paired instance. Without one, a dependent that must run with the primary gets no
+        /// node.
         private Score towardsMatching(Optional<? extends Resource> matching) {
             if (matching.isPresent()) return towards(matching.get());
             if (score.isInfinity()) unplaceable = true;
@@ -166,12 +177,14 @@ public final class ColocationScores {
             }
             var hosts = new LinkedHashSet<Node>();
             for (Bundle.Replica replica : bundle.replicas())
-                if (counts(replica)) placements.node(replica.container()).ifPresent(hosts::add);
-            keepOn(hosts);
+                if (canServe(replica)) placements.node(replica.container()).ifPresent(hosts::add);
+            banAllBut(hosts);
             return Score.ZERO;
         }
 
-        private boolean counts(Bundle.Replica replica) {
+        /// Whether a dependent can run with this replica: it is not blocked, and will be promoted if the colocation asks
+        /// for that.
+        private boolean canServe(Bundle.Replica replica) {
             if (placements.isBlockedWithin(replica.container())) return false;
             return colocation.primaryRole() != Role.PROMOTED
                     || replica.instance()
@@ -190,7 +203,7 @@ public final class ColocationScores {
                 else if (!same && score.isInfinity())
                     changed.ban(node, Cause.COLOCATION, colocation.id());
             }
-            accept(changed);
+            adoptIfFeasible(changed);
         }
 
         /// The primary has no node: every node loses the score of the colocation.
@@ -199,21 +212,24 @@ public final class ColocationScores {
             var changed = scores.copy();
             for (Node node : changed.nodes())
                 changed.add(node, score.negated(), Cause.COLOCATION, colocation.id());
-            accept(changed);
+            adoptIfFeasible(changed);
         }
 
         /// An optional colocation is ignored if it would leave no node at all.
-        private void accept(NodeScores changed) {
+        private void adoptIfFeasible(NodeScores changed) {
             if (score.isMandatory() || placements.hasOpenNode(changed)) scores = changed;
         }
 
-        private void keepOn(Set<Node> nodes) {
+        private void banAllBut(Set<Node> nodes) {
             scores = scores.copy();
             for (Node node : scores.nodes())
                 if (!nodes.contains(node)) scores.ban(node, Cause.COLOCATION, colocation.id());
         }
 
-        private Score promote(Resource primary, Optional<Node> where) {
+        /// Changes the priority for promotion of a dependent that is already placed. In the primary's place it gains the
+        /// score, or loses it if the colocation is for the unpromoted role. Elsewhere it loses INFINITY if it may only be
+        /// promoted with the primary.
+        private Score adjustPromotionPriority(Resource primary, Optional<Node> where) {
             var own = placements.node(dependent);
             if (own.isEmpty()) return Score.ZERO;
             boolean wrongRole =
@@ -272,6 +288,8 @@ public final class ColocationScores {
             };
         }
 
+        /// Adds the score to the dependent's priority for promotion, if an instance of the clone has the required role in
+        /// the same place. If none has and the score is INFINITY, the dependent can't be promoted.
         private Score promoteWith(Clone clone) {
             if (matchingInstances
                     .of(dependent, clone, colocation.primaryRole(), colocation.attribute())

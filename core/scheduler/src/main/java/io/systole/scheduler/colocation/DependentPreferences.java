@@ -65,6 +65,7 @@ public final class DependentPreferences {
     }
 
     /// Returns the resource's scores plus the preferences of all its primaries. The result serves only to sort resources.
+    /// As in Pacemaker, the last member stands for a group here.
     public NodeScores forSorting(Resource resource) {
         NodeScores scores = context.placements().scores(resource);
         if (!(resource instanceof Group group)) return withPrimaries(resource, resource, scores);

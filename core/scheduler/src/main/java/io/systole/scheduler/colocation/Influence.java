@@ -18,6 +18,9 @@ public final class Influence {
         return affectsPrimary(colocation, colocation.primary());
     }
 
+    /// Whether the dependent's preferences count for this primary. With `influence=false` they don't move a primary that is
+    /// active. As in Pacemaker, the connection of a bundle does not move its healthy container either.
+    ///
     /// @param primary the instance of the primary in question
     public boolean affectsPrimary(Colocation colocation, Resource primary) {
         if (!colocation.influence() && placements.isActive(primary)) return false;

@@ -42,6 +42,8 @@ final class MatchingInstances {
                                                 instance, location, instance, node, attribute)));
     }
 
+    /// Returns the bundle's container on the dependent's host. For a dependent inside a bundle, that is the host of its
+    /// container.
     Optional<Primitive> container(Resource dependent, Bundle primary) {
         for (Node candidate : candidates(dependent)) {
             Optional<Node> host =
@@ -67,6 +69,7 @@ final class MatchingInstances {
         return Optional.empty();
     }
 
+    /// Returns the nodes to search: the dependent's node if it has one, or else all its nodes, the best first.
     private List<Node> candidates(Resource dependent) {
         var location = placements.location(dependent);
         if (location.isPresent()) return List.of(location.get());

@@ -32,6 +32,9 @@ final class NodePreferences {
     /// A score for one node, never 0.
     record Preference(Node node, Score score) {}
 
+    /// Returns the preferences of `source`, weakened by `factor`. The rules are Pacemaker's.
+    ///
+    /// @param via    the colocation through which the preferences are passed on
     /// @param target the resource that gets the preferences
     /// @param scores the target's scores; only their nodes count
     /// @param factor the fraction of a preference that remains after the colocations on the path have weakened it
@@ -41,8 +44,9 @@ final class NodePreferences {
         boolean displacesPrimary = factor < 0 && mayDisplacePrimary(via);
         int stickiness = via.primary().options().stickiness();
         for (Preference full : atFullStrength(source, via, target, scores)) {
-            // If web must avoid db, and db avoids node1, that does not make web prefer node1,
-            // unless the dependent has no choice.
+            // A negative factor would turn a dislike into a preference. But if web must avoid db,
+            // and web dislikes node1, that does not make db prefer node1. It does only if web has a
+            // single possible node, and the dislike outweighs the stickiness of db.
             boolean ignored =
                     factor < 0
                             && full.score().isNegative()
@@ -53,6 +57,8 @@ final class NodePreferences {
         return weakened;
     }
 
+    /// Returns the source's score for each of the target's nodes: the best score in the same place, or −INFINITY if no node
+    /// there is usable. The first branch is a shortcut for the usual case that each node is a place of its own.
     private List<Preference> atFullStrength(
             Resource source, Colocation via, Resource target, NodeScores scores) {
         var found = new ArrayList<Preference>();

@@ -14,7 +14,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /// Adds the preferences of all directly and indirectly colocated resources to one resource's scores, by a depth-first
-/// walk along the colocations. No path visits a resource twice, which breaks loops.
+/// walk along the colocations. No path visits a resource twice, which breaks loops. Each colocation on a path weakens
+/// the preferences behind it by its score divided by INFINITY. The results are the same as Pacemaker's.
 public final class PreferencePropagation {
     private static final float INFINITY = Score.INFINITY.points();
 
@@ -70,7 +71,7 @@ public final class PreferencePropagation {
         path.set(resource.index());
     }
 
-    /// @return the scores plus the preferences of all resources that can be reached from this one
+    /// Returns the scores plus the preferences of all resources that can be reached from `resource`.
     NodeScores addFrom(Resource resource, NodeScores scores, float factor) {
         NodeScores sum = scores;
         for (Colocation next : colocationsOf(resource))
@@ -79,6 +80,8 @@ public final class PreferencePropagation {
         return sum;
     }
 
+    /// Follows one colocation. Returns the scores plus the preferences of `source` and of all resources beyond it.
+    ///
     /// @param source the resource in the colocation whose preferences are added
     /// @param factor the fraction of a preference that remains after the earlier colocations on the path
     NodeScores add(
@@ -87,7 +90,7 @@ public final class PreferencePropagation {
             NodeScores scores,
             float factor,
             IfNoNodeLeft ifNoNodeLeft) {
-        // Pacemaker's results need single precision.
+        // Pacemaker calculates in single precision, so a double could round to other scores.
         float weaker = factor * colocation.score().points() / INFINITY;
         List<Resource> visited = withFirstMembers(source);
         if (visited.isEmpty()) return scores;
@@ -109,7 +112,8 @@ public final class PreferencePropagation {
         return sum;
     }
 
-    /// @return nodes that must stay possible
+    /// Adds the preferences of `source` alone to `sum`. Under [Negative#AVOID], a node whose positive score would turn
+    /// negative is banned for now. Returns those nodes, which [#keepPossible] later sets to 1.
     private BitSet addOwn(Resource source, Colocation via, NodeScores sum, float factor) {
         var banned = new BitSet();
         for (var preference : context.preferences().of(source, via, target, sum, factor)) {

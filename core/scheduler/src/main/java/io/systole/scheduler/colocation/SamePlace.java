@@ -11,7 +11,8 @@ import java.util.Optional;
 /// Decides whether two nodes count as the same place for a colocation. They do if they have the same value of the colocation's
 /// node attribute, by default the node name. Two nodes without the attribute are the same place, too.
 ///
-/// For some resources, a guest node has the attributes of the host it will run on.
+/// A guest node has the attributes of the host that it will run on, if the resource is inside a bundle or has
+/// `container-attribute-target=host`.
 public final class SamePlace {
     private static final String NAME = "#uname";
 

@@ -7,7 +7,7 @@ final class ScoreFactor {
     private ScoreFactor() {}
 
     /// Rounds to the nearest integer, halves away from zero. A result that would become 0 by rounding is 1, with the
-    /// sign of the factor.
+    /// sign of the factor. The sign of the score is then lost, as it is in Pacemaker.
     static int apply(float factor, Score score) {
         float exact = factor * score.points();
         int rounded = (int) (exact >= 0 ? exact + 0.5 : exact - 0.5);

@@ -7,8 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /// Indexes the colocations by dependent and by primary. Each list is sorted by the importance of the partner, and on a tie the
-/// newest comes first.
+/// newest comes first. This is the order in which Pacemaker applies colocations.
 final class ColocationIndex {
+    /// Sorts by priority, the highest first. Then bundles come before clones, groups and primitives, and promotable clones
+    /// before other clones.
     private static final Comparator<Resource> BY_IMPORTANCE =
             Comparator.comparingInt(Resource::priority)
                     .reversed()
@@ -20,7 +22,9 @@ final class ColocationIndex {
     static final Comparator<Colocation> BY_DEPENDENT =
             Comparator.comparing(Colocation::dependent, BY_IMPORTANCE);
 
+    /// By resource index, the colocations in which that resource is the dependent ("this resource with another").
     private final List<List<Colocation>> thisWith;
+    /// By resource index, the colocations in which that resource is the primary ("another resource with this one").
     private final List<List<Colocation>> withThis;
 
     ColocationIndex(int resources) {

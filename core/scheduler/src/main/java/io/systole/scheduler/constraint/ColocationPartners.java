@@ -85,16 +85,19 @@ public final class ColocationPartners {
         return found;
     }
 
+    /// The part that a resource plays in the colocations that are collected.
     private enum Side {
         DEPENDENT,
         PRIMARY
     }
 
+    /// Collects the colocations for one resource, the subject, by walking up from the subject through its ancestors.
     private final class Collector {
         private final Side side;
         private final Resource subject;
         private List<Colocation> found = List.of();
-        private boolean shared = true;
+        /// Whether `found` may still be a list of the index, which must be copied before it is changed.
+        private boolean needsCopy = true;
 
         Collector(Side side, Resource subject) {
             this.side = side;
@@ -109,16 +112,16 @@ public final class ColocationPartners {
         private void from(Resource resource) {
             switch (resource) {
                 case Primitive primitive -> {
-                    join(own(primitive));
+                    addAsPacemaker(own(primitive));
                     primitive.parent().ifPresent(this::from);
                 }
                 case Group group -> fromGroup(group);
                 case Clone clone -> {
-                    join(own(clone));
+                    addAsPacemaker(own(clone));
                     clone.parent().ifPresent(this::from);
                 }
                 case Bundle bundle -> {
-                    if (actsForBundle(bundle)) join(own(bundle));
+                    if (actsForBundle(bundle)) addAsPacemaker(own(bundle));
                 }
             }
         }
@@ -127,7 +130,7 @@ public final class ColocationPartners {
             if (group.children().isEmpty()) return;
             Resource representative = side == Side.DEPENDENT ? group.first() : group.last();
             if (subject == group || subject == representative) {
-                join(own(group));
+                addAsPacemaker(own(group));
                 group.parent().ifPresent(this::from);
                 if (group.isCollocated()) fromOtherMembers(group);
             } else if (side == Side.DEPENDENT) {
@@ -135,6 +138,8 @@ public final class ColocationPartners {
             }
         }
 
+        /// Adds the configured colocations of the other members, which concern the whole group because its members share a
+        /// node.
         private void fromOtherMembers(Group group) {
             for (Resource member : group.children()) {
                 if (member == subject) continue;
@@ -155,6 +160,9 @@ public final class ColocationPartners {
             }
         }
 
+        /// Whether the bundle's colocations apply to the subject. They apply to the bundle and its containers. In a
+        /// promotable bundle they also apply to the inner clone and its instances, once placement has come so far that they
+        /// can affect the roles.
         private boolean actsForBundle(Bundle bundle) {
             if (subject == bundle) return true;
             for (Bundle.Replica replica : bundle.replicas())
@@ -172,16 +180,17 @@ public final class ColocationPartners {
             return side == Side.DEPENDENT ? index.thisWith(resource) : index.withThis(resource);
         }
 
-        private void join(List<Colocation> others) {
+        /// Adds a list of colocations, with the quirk that the class comment describes.
+        private void addAsPacemaker(List<Colocation> others) {
             if (others.isEmpty()) return;
             if (found.isEmpty()) found = others;
             else for (int i = 0; i < others.size(); i++) add(others.getFirst());
         }
 
         private void add(Colocation colocation) {
-            if (shared) {
+            if (needsCopy) {
                 found = new ArrayList<>(found);
-                shared = false;
+                needsCopy = false;
             }
             var order =
                     side == Side.DEPENDENT

@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Reads `rsc_colocation` constraints, both pairs and resource sets, into [Colocation]s.
+/// Reads `rsc_colocation` constraints, both pairs and resource sets, into [Colocation]s. As in Pacemaker, a
+/// colocation is dropped if its score is 0 or invalid, or if it names an unknown resource or role.
 final class ColocationReader {
     static final String DEFAULT_ATTRIBUTE = "#uname";
 
@@ -41,6 +42,8 @@ final class ColocationReader {
         if (dependent.isEmpty() || primary.isEmpty()) return;
         boolean manyDependents = !targets.membersOf(dependent.get()).isEmpty();
         boolean manyPrimaries = !targets.membersOf(primary.get()).isEmpty();
+        // A tag or template stands for many resources. Pacemaker allows that for only one of the
+        // two.
         if (manyDependents && manyPrimaries) return;
         if (manyDependents || manyPrimaries) {
             var first = targets.setOf(dependent.get(), roleOf(definition, "rsc-role"));
@@ -78,6 +81,9 @@ final class ColocationReader {
         }
     }
 
+    /// Colocates the members of a sequential set. With a positive score each member runs with the one before it, or with
+    /// the one after it if the deprecated attribute `ordering` is not `group`. With a negative score each member avoids all
+    /// earlier ones.
     private void readInside(ColocationDefinition definition, ResourceSet set, Score ofConstraint) {
         Score score = set.attribute("score").flatMap(health::parse).orElse(ofConstraint);
         if (score.points() == 0 || !isSequential(set)) return;
@@ -117,6 +123,8 @@ final class ColocationReader {
                 influential.orElse(null));
     }
 
+    /// Colocates a set with the next one. A sequential set is represented by one member: its first as the dependent, and
+    /// its last as the primary. The colocations inside the set carry the effect to its other members.
     private void readBetween(
             ColocationDefinition definition,
             ResourceSet dependents,
@@ -154,6 +162,10 @@ final class ColocationReader {
         return set.attribute("sequential").flatMap(LenientParser::bool).orElse(true);
     }
 
+    /// Creates one colocation.
+    ///
+    /// @param influential the resource whose meta-attribute `critical` is the default of `influence`; null for the
+    ///     dependent
     private void add(
             ColocationDefinition definition,
             Optional<Resource> dependent,

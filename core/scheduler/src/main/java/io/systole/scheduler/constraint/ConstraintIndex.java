@@ -26,8 +26,10 @@ public final class ConstraintIndex {
     record Link(String id, Resource first, Resource then) {}
 
     private final Constraints constraints;
+    /// The mandatory, symmetric orderings, by their `then` resource. Only these make one resource need another.
     private final Map<Resource, List<Link>> mandatoryByThen = new HashMap<>();
 
+    /// The other orderings, by their `then` resource. The inverses of mandatory orderings are in neither map.
     private final Map<Resource, List<Link>> othersByThen = new HashMap<>();
     private final Map<String, ConstraintDefinition> definitions = new HashMap<>();
 
@@ -166,7 +168,8 @@ public final class ConstraintIndex {
                 .toList();
     }
 
-    /// Returns for each fence device the nodes from which location constraints ban it.
+    /// Returns for each fence device the nodes from which location constraints ban it. In an asymmetric cluster these
+    /// include the nodes that no constraint names.
     public Map<String, List<NodeName>> fenceDeviceBans(Inventory inventory) {
         var bans = new LinkedHashMap<String, List<NodeName>>();
         for (Resource resource : inventory.all())

@@ -59,6 +59,8 @@ final class ConstraintTargets {
         }
     }
 
+    /// Returns the resource with this id. An id that only a history uses, such as `db` for the instance `db:0`, yields the
+    /// whole clone.
     Optional<Resource> find(String id) {
         Resource match = resources.get(id);
         if (match == null) return Optional.empty();

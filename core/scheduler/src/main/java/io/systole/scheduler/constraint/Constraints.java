@@ -51,6 +51,8 @@ public final class Constraints {
         this.afterPlacement = new ColocationPartners(colocations, ColocationPartners.Progress.DONE);
     }
 
+    /// Reads the configured constraints, and adds those implied by node health, groups, containers and negative
+    /// colocations.
     public static Constraints resolve(Inventory inventory, Situation situation) {
         var targets = new ConstraintTargets(inventory, situation);
         var locations = new ArrayList<Location>();
@@ -137,12 +139,12 @@ public final class Constraints {
         return new ColocationPartners(colocations.copy(), progress);
     }
 
-    /// Returns all location constraints, the newest first. They are applied in this order.
+    /// Returns all location constraints, the last one in the CIB first. They are applied in this order, as in Pacemaker.
     public List<Location> locations() {
         return locations;
     }
 
-    /// Returns the location constraints of the resource itself, the newest first.
+    /// Returns the location constraints of the resource itself, the last one in the CIB first.
     public List<Location> locations(Resource resource) {
         return locationsByResource.get(resource.index());
     }

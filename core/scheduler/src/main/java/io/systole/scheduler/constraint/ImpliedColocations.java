@@ -15,6 +15,8 @@ import java.util.function.Predicate;
 
 /// Adds the implied colocations: between members of a group, and between a resource and the one that contains it.
 final class ImpliedColocations {
+    /// Pacemaker's score for a bundle's connection with its container. It is finite because a container may run on a remote
+    /// node, while a connection must run on a cluster node.
     private static final Score BUNDLE_CONNECTION = new Score(10_000);
 
     private final Predicate<Primitive> isManaged;
@@ -71,6 +73,9 @@ final class ImpliedColocations {
         bundle.inner().ifPresent(this::of);
     }
 
+    /// Colocates a resource with its launcher: the VM or container that runs its guest node, or the resource that its
+    /// meta-attribute `container` names. A resource that is confined to a remote or guest node gets no colocation, because
+    /// it runs on that node and not beside the launcher.
     private void withLauncher(Primitive primitive) {
         if (!isManaged.test(primitive) || primitive.launcher().isEmpty()) return;
         if (confiningConnection(primitive).isPresent()) return;

@@ -10,7 +10,8 @@ import java.util.List;
 /// A resolved location constraint: the scores of a resource for certain nodes, with rules already evaluated.
 ///
 /// @param role UNKNOWN: any
-/// @param isStanding the constraint only names nodes: no command has created it, and it depends on no time, health or attribute
+/// @param isStanding the constraint is a plain, lasting preference: no command has created it, and it depends on no time,
+///     health or changing attribute. Under `continuity`, no service is stopped to satisfy such a preference
 public record Location(
         String id,
         Resource resource,

@@ -81,20 +81,24 @@ final class LocationReader {
         }
     }
 
+    /// Creates the location for one resource, from the node and score if both are given, or else from the rule. As in
+    /// Pacemaker, only the first rule counts, and an invalid constraint is ignored.
+    ///
     /// @param own attributes that take precedence: those of the resource set, if there is one
+    /// @param groups the groups that `rsc-pattern` has matched, for `%0` … `%9`
     private void locate(
             LocationDefinition definition,
             Map<String, String> own,
             Resource resource,
             List<String> groups) {
-        var score = first(own, definition, "score");
+        var score = attributeOf(own, definition, "score");
         var node = definition.attribute("node");
         if (node.isPresent() && score.isPresent()) {
-            var role = RoleFilter.forLocation(first(own, definition, "role"));
+            var role = RoleFilter.forLocation(attributeOf(own, definition, "role"));
             var where = inventory.node(node.get());
             var points = parse(score.get());
             if (role.isEmpty() || where.isEmpty() || points.isEmpty()) return;
-            found(
+            addLocation(
                     definition,
                     resource,
                     role.get(),
@@ -111,8 +115,8 @@ final class LocationReader {
             List<String> groups) {
         var attributes = rule.attributes();
         var role = RoleFilter.forLocation(Optional.ofNullable(attributes.get("role")));
-        String joint = attributes.getOrDefault("boolean-op", "and").toLowerCase(Locale.ROOT);
-        if (role.isEmpty() || !(joint.equals("and") || joint.equals("or"))) return;
+        String operator = attributes.getOrDefault("boolean-op", "and").toLowerCase(Locale.ROOT);
+        if (role.isEmpty() || !(operator.equals("and") || operator.equals("or"))) return;
         var scoreAttribute =
                 Optional.ofNullable(attributes.get("score-attribute"))
                         .map(name -> NamePattern.fill(name, groups));
@@ -129,7 +133,7 @@ final class LocationReader {
                                     .flatMap(this::parse);
             points.ifPresent(value -> nodeScores.add(new Location.NodeScore(node, value)));
         }
-        found(definition, resource, role.get(), nodeScores);
+        addLocation(definition, resource, role.get(), nodeScores);
     }
 
     private boolean passes(Condition.Rule rule, Resource resource, Node node, List<String> groups) {
@@ -161,7 +165,8 @@ final class LocationReader {
         };
     }
 
-    /// The attribute of a guest node can be taken from the host of the resource that contains it.
+    /// Returns a node attribute. With `container-attribute-target=host`, a guest node has the attributes of the host on
+    /// which its VM or container now runs.
     private Optional<String> attributeFor(Resource resource, Node node, String attribute) {
         boolean ofHost =
                 node.isGuest()
@@ -175,7 +180,7 @@ final class LocationReader {
         return hosts.isEmpty() ? Optional.empty() : hosts.getFirst().attribute(attribute);
     }
 
-    private void found(
+    private void addLocation(
             LocationDefinition definition,
             Resource resource,
             Role role,
@@ -197,6 +202,7 @@ final class LocationReader {
                 new Location(definition.id(), resource, role, discovery, nodeScores, isStanding));
     }
 
+    /// Whether the condition tests only the identity of a node, so that its result does not change over time.
     private static boolean onlyNamesNodes(Condition condition) {
         if (condition instanceof Condition.Rule rule)
             return !rule.attributes().containsKey("score-attribute")
@@ -210,7 +216,7 @@ final class LocationReader {
         return inventory.options().health().parse(text);
     }
 
-    private static Optional<String> first(
+    private static Optional<String> attributeOf(
             Map<String, String> own, LocationDefinition definition, String name) {
         return Optional.ofNullable(own.get(name)).or(() -> definition.attribute(name));
     }

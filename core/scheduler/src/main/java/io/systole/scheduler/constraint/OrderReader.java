@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Reads `rsc_order` constraints, both pairs and resource sets, into [Ordering]s, and adds the inverse orderings.
+/// Defaults and special cases are as in Pacemaker.
 final class OrderReader {
     private final ConstraintTargets targets;
     private final Consumer<Ordering> found;
@@ -116,21 +117,21 @@ final class OrderReader {
             var instances = new ArrayList<Event>();
             for (Resource instance : first.get().children())
                 instances.add(new Event(instance, firstTask));
-            String gate = "clone-one-or-more:" + definition.id();
+            String pseudoAction = "clone-one-or-more:" + definition.id();
             found.accept(
-                    new AtLeast(definition.id(), gate, minimum, instances, List.of(last), force));
+                    new AtLeast(definition.id(), pseudoAction, minimum, instances, List.of(last), force));
         } else {
             found.accept(new Pair(definition.id(), new Event(first.get(), firstTask), last, force));
         }
         if (!symmetric) return;
-        var upFirst = thenTask.inverse();
-        var downThen = firstTask.inverse();
-        if (upFirst.isEmpty() || downThen.isEmpty()) return;
+        var inverseOfThen = thenTask.inverse();
+        var inverseOfFirst = firstTask.inverse();
+        if (inverseOfThen.isEmpty() || inverseOfFirst.isEmpty()) return;
         found.accept(
                 new Pair(
                         definition.id(),
-                        new Event(then.get(), upFirst.get()),
-                        new Event(first.get(), downThen.get()),
+                        new Event(then.get(), inverseOfThen.get()),
+                        new Event(first.get(), inverseOfFirst.get()),
                         restarts ? Force.RESTARTING_INVERSE : kind.inverse()));
     }
 
@@ -144,6 +145,8 @@ final class OrderReader {
                 : 1;
     }
 
+    /// Returns the configured `kind`. Without it the legacy attribute `score` decides, where 0 means optional. Empty if
+    /// neither is given.
     private static Optional<Kind> kindOf(Map<String, String> attributes) {
         String kind = attributes.get("kind");
         if (kind == null) {
@@ -184,8 +187,8 @@ final class OrderReader {
             ResourceSet before = null;
             for (ResourceSet set : sets) {
                 if (!readInside(set)) return;
-                if (before != null && !between(before, set, Direction.FORWARD)) return;
-                if (before != null && symmetric && !between(set, before, Direction.INVERSE)) return;
+                if (before != null && !orderSets(before, set, Direction.FORWARD)) return;
+                if (before != null && symmetric && !orderSets(set, before, Direction.INVERSE)) return;
                 before = set;
             }
         }
@@ -231,7 +234,9 @@ final class OrderReader {
                         ownKind.inverse());
         }
 
-        private boolean between(ResourceSet first, ResourceSet then, Direction direction) {
+        /// Orders one set after another. Returns false if a set contains an unknown resource, which ends the reading of the
+        /// constraint.
+        private boolean orderSets(ResourceSet first, ResourceSet then, Direction direction) {
             var firsts = resourcesOf(first);
             var thens = resourcesOf(then);
             var firstTask = taskOf(first, direction);
@@ -256,6 +261,9 @@ final class OrderReader {
             return true;
         }
 
+        /// Returns the members that take part in an ordering between two sets. That is only the last or first member if the
+        /// set is explicitly sequential. Without the attribute Pacemaker uses all members, although the set is then
+        /// sequential inside.
         private static List<Resource> ends(ResourceSet set, List<Resource> members, boolean last) {
             boolean explicitlySequential =
                     set.attribute("sequential").flatMap(LenientParser::bool).orElse(false);
@@ -263,6 +271,8 @@ final class OrderReader {
             return List.of(last ? members.getLast() : members.getFirst());
         }
 
+        /// Whether the next set waits for all members of this one, rather than for any. `require-all=false` is ignored for
+        /// stops and demotions.
         private static boolean requiresAll(ResourceSet first, TaskName task) {
             if (task.equals(Task.STOP) || task.equals(Task.DEMOTE)) return true;
             return first.attribute("require-all").flatMap(LenientParser::bool).orElse(true);

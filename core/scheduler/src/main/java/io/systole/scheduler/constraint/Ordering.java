@@ -31,6 +31,7 @@ public sealed interface Ordering {
         LEAVE_BEFORE_COME
     }
 
+    /// A task of a resource, such as the start of db: one end of an ordering.
     record Event(Resource resource, TaskName task) {
         public boolean comesUp() {
             return task.equals(Task.START) || task.equals(Task.PROMOTE);

@@ -7,11 +7,12 @@ import java.util.Optional;
 final class RoleFilter {
     private RoleFilter() {}
 
-    /// Locations only distinguish stopped and promoted resources from all others.
+    /// Like [#read], but `Unpromoted` also means any role, as it does in the location constraints of Pacemaker.
     static Optional<Role> forLocation(Optional<String> text) {
         return read(text).map(role -> role == Role.UNPROMOTED ? Role.UNKNOWN : role);
     }
 
+    /// Reads a role. A missing role and `Started` both mean any role.
     static Optional<Role> read(Optional<String> text) {
         if (text.isEmpty() || text.get().equalsIgnoreCase("Unknown"))
             return Optional.of(Role.UNKNOWN);

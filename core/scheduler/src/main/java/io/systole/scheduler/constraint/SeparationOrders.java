@@ -50,6 +50,7 @@ final class SeparationOrders {
                                 Force.LEAVE_BEFORE_COME));
     }
 
+    /// Returns the tasks by which a resource gives up the role. An unpromoted instance also does so by being promoted.
     private static List<TaskName> leave(Role role) {
         return switch (role) {
             case PROMOTED -> List.of(Task.DEMOTE);
@@ -58,6 +59,7 @@ final class SeparationOrders {
         };
     }
 
+    /// Returns the tasks by which a resource takes on the role.
     private static List<TaskName> come(Role role) {
         return switch (role) {
             case PROMOTED -> List.of(Task.PROMOTE);

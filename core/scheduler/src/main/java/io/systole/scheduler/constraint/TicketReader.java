@@ -87,7 +87,7 @@ final class TicketReader {
         if (possession == Possession.GRANTED) return;
         if (role == Role.PROMOTED) unpromotable.putIfAbsent(resource, ticket);
         LossPolicy policy = policyOf(definition, role);
-        resource.forEachPrimitive(primitive -> lose(primitive, ticket, role, policy, possession));
+        resource.forEachPrimitive(primitive -> applyLoss(primitive, ticket, role, policy, possession));
     }
 
     private Possession possessionOf(String ticket) {
@@ -107,7 +107,11 @@ final class TicketReader {
         };
     }
 
-    private void lose(
+    /// Applies the `loss-policy` to one primitive, as Pacemaker does. Fencing and freezing concern only an active resource
+    /// whose ticket is missing. An inactive resource, or one whose ticket is in standby, is only kept from running. A
+    /// constraint for the promoted role then bans nothing unless its policy is `stop`, because [#unpromotable] already
+    /// prevents the promotion.
+    private void applyLoss(
             Primitive primitive,
             String ticket,
             Role role,
