@@ -102,7 +102,8 @@ final class MissedHistory {
             Optional<NodeName> name = thisHost.name();
             if (name.isEmpty()) return;
             Map<NodeName, Peer> others = peers.others(name.get());
-            self.ifPresent(it -> others.forEach((host, peer) -> fillGapsFrom(it, host, peer, isLast)));
+            self.ifPresent(
+                    it -> others.forEach((host, peer) -> fillGapsFrom(it, host, peer, isLast)));
             if (isLast && others.isEmpty()) reportGaps();
         } catch (ToolException early) {
             // Before the last attempt, Pacemaker may just not be ready yet.

@@ -224,7 +224,8 @@ final class RequestHandler {
                         : Optional.of(
                                 new DaemonDecision.AtRest(
                                         decision.schedule().heldResources(), alarms)),
-                firstViolation(decision.prevented()).map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
+                firstViolation(decision.prevented())
+                        .map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
                 decision.graph()
                         .header("recheck-by")
                         .filter(_ -> policy == Policy.CONTINUITY)

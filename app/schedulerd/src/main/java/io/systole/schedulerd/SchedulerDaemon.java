@@ -195,7 +195,8 @@ final class SchedulerDaemon {
         InputArchive.Slot slot = decisionLog.slotFor(request, decision);
         String text = new SchedulerReply(request, decision.graph(), slot.path().toString()).toXml();
         var frames =
-                MessageWriter.event(asked.message().layout(), ++lastMessageId, text, asked.bufferSize());
+                MessageWriter.event(
+                        asked.message().layout(), ++lastMessageId, text, asked.bufferSize());
         if (frames.getFirst().length > asked.bufferSize()) return false;
         server.sendEvents(asked.client(), frames);
         decisionLog.logAndSave(request, decision, slot);

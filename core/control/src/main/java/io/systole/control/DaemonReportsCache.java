@@ -54,8 +54,10 @@ public final class DaemonReportsCache {
     }
 
     private DaemonReports reports = DaemonReports.NONE;
+
     /// The CIB from which `circumstances` was derived.
     private Element seen = Element.of("cib");
+
     private Circumstances circumstances = new Circumstances(List.of(), false, false);
     private Instant queriedAt = Instant.EPOCH;
     private Instant allQueriedAt = Instant.EPOCH;

@@ -63,7 +63,8 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
         if (template.isEmpty()) return "";
         return Stream.of(template.split(" "))
                 .map(word ->
-                        PLACEHOLDER.matcher(word)
+                        PLACEHOLDER
+                                .matcher(word)
                                 .replaceAll(place ->
                                         Matcher.quoteReplacement(
                                                 values[Integer.parseInt(place.group(1))]
@@ -74,7 +75,9 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
 
     /// Returns the text as one word of a shell command.
     public static String quoted(String word) {
-        return NEEDS_NO_QUOTES.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        return NEEDS_NO_QUOTES.matcher(word).matches()
+                ? word
+                : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /// Returns the tool's command. If the tool has none, returns Systole's command, or else that of Pacemaker's tools.

@@ -8,6 +8,7 @@ import java.util.Optional;
 /// once.
 public record Interval(long millis) {
     public static final Interval ONCE = new Interval(0);
+
     /// Pacemaker keeps an interval as an unsigned 32-bit number.
     private static final long MAX_MILLIS = 0xFFFF_FFFFL;
 

@@ -41,6 +41,7 @@ import java.util.stream.Stream;
 /// Finally [TargetRotation], [PostponedMigrations] and [AwaitedJobs] may change the best plan, provided that its cost does not rise.
 final class ReplanningLoop {
     static final int MAX_ROUNDS = 12;
+
     /// Limits how many skipped moves are tried one by one, because each attempt is a complete candidate.
     private static final int MAX_SINGLE_MOVES = 16;
 
@@ -145,9 +146,11 @@ final class ReplanningLoop {
             // urgent work, unless a shutdown may wait for a repeated monitor.
             Result postponed = runRounds(planning.apply(plan.holds().with(holds, List.of())));
             if (postponed.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())
-                    && (migrations.delaysShutdown() || postponed.plan().urgent().includes(plan.urgent()))
-                    && plan.feasible().migrating().containsAll(postponed.plan().feasible().migrating()))
-                return postponed;
+                    && (migrations.delaysShutdown()
+                            || postponed.plan().urgent().includes(plan.urgent()))
+                    && plan.feasible()
+                            .migrating()
+                            .containsAll(postponed.plan().feasible().migrating())) return postponed;
         }
         return best;
     }
@@ -185,10 +188,18 @@ final class ReplanningLoop {
                         .distinct()
                         .map(it -> new DirectedMove(it.leader(), it.target(), purpose))
                         .toList();
-        Result best = withoutMoves.orCheaper(planCandidate(withoutMoves.plan().holds().with(moves, List.of())));
+        Result best =
+                withoutMoves.orCheaper(
+                        planCandidate(withoutMoves.plan().holds().with(moves, List.of())));
         if (!best.equals(withoutMoves) && moves.size() > 1)
             for (DirectedMove move : moves.stream().limit(MAX_SINGLE_MOVES).toList())
-                best = best.orCheaper(planCandidate(withoutMoves.plan().holds().with(List.of(move), List.of())));
+                best =
+                        best.orCheaper(
+                                planCandidate(
+                                        withoutMoves
+                                                .plan()
+                                                .holds()
+                                                .with(List.of(move), List.of())));
         return best;
     }
 

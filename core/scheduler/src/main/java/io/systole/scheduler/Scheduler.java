@@ -61,6 +61,7 @@ public final class Scheduler {
     private final Situation situation;
     private final Constraints constraints;
     private final Drift drift;
+
     /// The plans of all rounds so far, from which the explanation is built.
     private final List<ImpactAnalysis> rounds = new ArrayList<>();
 

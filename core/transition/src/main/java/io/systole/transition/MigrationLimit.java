@@ -22,6 +22,7 @@ public final class MigrationLimit {
 
     /// The limit for each node; 0 means no limit.
     private final int perNode;
+
     private final Map<MigratingResource, Route> underWay = new LinkedHashMap<>();
 
     private MigrationLimit(int perNode) {

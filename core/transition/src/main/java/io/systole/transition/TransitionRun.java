@@ -29,15 +29,21 @@ public final class TransitionRun {
     }
 
     private final List<Synapse> synapses;
+
     /// Maps the id of a step to its index in [#synapses]. The arrays and sets below use that index.
     private final Map<Integer, Integer> positions = new HashMap<>();
+
     private final State[] states;
     private final int[] missingInputs;
+
     /// For each step, the steps that wait for it.
     private final List<List<Integer>> waiters = new ArrayList<>();
+
     private final BitSet ready = new BitSet();
+
     /// The index after the step that was handed out last.
     private int cursor;
+
     private int waiting;
     private int inFlight;
     private boolean aborted;
@@ -106,7 +112,8 @@ public final class TransitionRun {
     /// Records that the step has succeeded. A second result of the same step is ignored.
     public void confirm(int stepId) {
         int at = position(stepId);
-        if (recordOutcome(at, State.CONFIRMED)) for (int waiter : waiters.get(at)) removeInput(waiter);
+        if (recordOutcome(at, State.CONFIRMED))
+            for (int waiter : waiters.get(at)) removeInput(waiter);
     }
 
     /// Records that the step has failed, which aborts the run. Steps of highest priority no longer wait for the failed step,

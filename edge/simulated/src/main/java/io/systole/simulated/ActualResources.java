@@ -103,9 +103,7 @@ public final class ActualResources {
     public ResourceCounters counters(String resource, Instant now) {
         MutableCounters tally = countersOf(resource);
         Duration open =
-                tally.downSince == null
-                        ? Duration.ZERO
-                        : Duration.between(tally.downSince, now);
+                tally.downSince == null ? Duration.ZERO : Duration.between(tally.downSince, now);
         return new ResourceCounters(
                 tally.starts,
                 tally.migrations,

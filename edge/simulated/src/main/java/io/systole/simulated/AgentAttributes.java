@@ -16,6 +16,7 @@ final class AgentAttributes {
     static final String SCORE = "master-";
 
     private final Element original;
+
     /// The attributes that the configuration's rules test, or use as scores.
     private final Set<String> ruleAttributes;
 
@@ -49,7 +50,9 @@ final class AgentAttributes {
     }
 
     private boolean isSetByAgent(String name) {
-        return ruleAttributes.contains(name) || name.startsWith(SCORE) || name.startsWith("#health");
+        return ruleAttributes.contains(name)
+                || name.startsWith(SCORE)
+                || name.startsWith("#health");
     }
 
     /// Returns the promotion score that an agent sets when it starts. It is empty if the host was online in the original

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class ControllerMemory {
     /// The step whose parameters the next stop gets, by resource.
     private final Map<String, Step> steps = new HashMap<>();
+
     private final Map<String, List<Element>> failures = new HashMap<>();
     private final Map<String, List<Element>> successes = new HashMap<>();
 

@@ -32,6 +32,7 @@ final class HostOperations {
     private final SimulatedTime time;
     private final ConfiguredResources resources;
     private final AgentAttributes attributes;
+
     /// Whether a failed monitor was ever repeated. Until then there can be no false alarm, so [#correctFailCounts] has no
     /// work.
     private boolean hasRetriedMonitor;
@@ -270,7 +271,8 @@ final class HostOperations {
 
     void forgetFailures(Step step) {
         NodeRef node = cibManager.node(new NodeName(step.target().orElseThrow().name()));
-        if (step.router().isEmpty()) hosts.apply(node.name()).memory().forgetFailure(historyId(step));
+        if (step.router().isEmpty())
+            hosts.apply(node.name()).memory().forgetFailure(historyId(step));
         cibManager.change(node, it -> it.removeFailures(historyId(step)));
     }
 }

@@ -27,6 +27,7 @@ import java.util.function.Predicate;
 final class SimulatedAgents {
     private static final int MIN_MIGRATION_MILLIS = 20_000;
     private static final int MAX_MIGRATION_MILLIS = 40_000;
+
     /// How long before its timeout a stop destroys a guest that does not shut down.
     private static final Duration GRACE = Duration.ofSeconds(5);
 

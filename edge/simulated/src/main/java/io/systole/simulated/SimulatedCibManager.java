@@ -55,7 +55,8 @@ final class SimulatedCibManager {
 
     /// Changes the state of a node, which is added if there is none.
     void change(NodeRef node, Consumer<NodeStateEditor> change) {
-        Element emptyState = Element.of("node_state", "id", node.id(), "uname", node.name().value());
+        Element emptyState =
+                Element.of("node_state", "id", node.id(), "uname", node.name().value());
         UnaryOperator<Element> changed =
                 state -> {
                     var record = new NodeStateEditor(state);

@@ -48,10 +48,13 @@ final class SimulatedController {
     private Optional<Transition> transition = Optional.empty();
     private Optional<Instant> recheck = Optional.empty();
     private boolean isCallDue;
+
     /// Whether a change or a failure has occurred during the transition, so that the scheduler is called right after it.
     private boolean isOutdated;
+
     private int transitionNumber;
     private int elections;
+
     /// Counts the calls of the scheduler, so that a recheck timer can see that a later call has superseded it.
     private long calls;
 
@@ -147,7 +150,9 @@ final class SimulatedController {
         }
         // The id of the DC in the transition keys differs after each election.
         String author = new UUID(elections, 0).toString();
-        transition = Optional.of(new Transition(new TransitionKey(0, transitionNumber, 0, author), graph));
+        transition =
+                Optional.of(
+                        new Transition(new TransitionKey(0, transitionNumber, 0, author), graph));
         advance();
     }
 

@@ -26,6 +26,7 @@ import java.util.Set;
 public final class SimulatedFacts {
     /// The delay of the scan that confirms a suspected stray guest.
     private static final Duration CONFIRMATION_DELAY = Duration.ofSeconds(2);
+
     /// How often the hosts are scanned while they report a stray guest or a disk job, so that the report is renewed.
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(30);
 
@@ -35,8 +36,10 @@ public final class SimulatedFacts {
     private final Map<NodeName, StrayFinder> finders = new HashMap<>();
     private final Map<NodeName, JobFinder> jobFinders = new HashMap<>();
     private final Set<NodeName> frozen = new HashSet<>();
+
     /// The time from a change to its report; empty before [#start].
     private Optional<Duration> delay = Optional.empty();
+
     private Policy policy = Policy.CONTINUITY;
     private String policyEpoch = "unread";
     private boolean isScanDue;

@@ -73,10 +73,13 @@ public final class SimulatedHost {
     private final SimulatedAgents agents;
     private final Faults faults;
     private final List<Call> calls = new ArrayList<>();
+
     /// How to end each of the running calls early.
     private final Map<Call, Running> endings = new HashMap<>();
+
     /// The calls that wait for an earlier call for their resource.
     private final List<Runnable> queue = new ArrayList<>();
+
     private final Map<String, Monitor> monitors = new LinkedHashMap<>();
     private final ControllerMemory memory = new ControllerMemory();
     private boolean isOn;

@@ -46,8 +46,10 @@ public final class SimulatedMembership {
     private final List<PastFencing> fencings = new ArrayList<>();
     private final Set<NodeName> rebooting = new HashSet<>();
     private boolean isFencingBroken;
+
     /// Corosync's `wait_for_all`: whether the cluster has started anew, and not all hosts have been up together since.
     private boolean waitsForAll;
+
     private int boots;
 
     SimulatedMembership(

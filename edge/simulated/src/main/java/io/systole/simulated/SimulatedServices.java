@@ -157,7 +157,8 @@ public final class SimulatedServices {
             return false;
         }
         if (check(call).isEmpty() || (call.is(Task.MONITOR) && !call.recurs())) return true;
-        if (call.waitsInBackground()) awaitInBackground(vm, host, check(call).orElseThrow().timeout());
+        if (call.waitsInBackground())
+            awaitInBackground(vm, host, check(call).orElseThrow().timeout());
         else if (call.is(Task.START)) check(vm, host, Occasion.START);
         else if (isAwaited(vm) && !arrived.contains(vm)) return true;
         else if (arrived.contains(vm)) check(vm, host, Occasion.MIGRATION);

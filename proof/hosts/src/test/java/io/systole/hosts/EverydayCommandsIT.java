@@ -29,7 +29,8 @@ class EverydayCommandsIT {
     @BeforeAll
     static void start() {
         cluster = ClusterSetup.textbook("xen1", "xen2").start();
-        // A test holds a migration for as long as three commands take, and `doctor` warns of one that has come near its timeout.
+        // A test holds a migration for as long as three commands take, and `doctor` warns of one
+        // that has come near its timeout.
         cluster.add(
                 guest("vm1").withStopTimeout("180s").withTimeout("migrate_to", "10min"),
                 guest("vm2").withStopTimeout("180s").withTimeout("migrate_to", "10min"),

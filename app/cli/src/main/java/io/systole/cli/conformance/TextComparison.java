@@ -21,7 +21,9 @@ public final class TextComparison {
 
     public static boolean equivalent(OutputKind kind, String expected, String actual) {
         return switch (kind) {
-            case GRAPH -> GraphContent.same(withoutVersionAttributes(expected), withoutVersionAttributes(actual));
+            case GRAPH ->
+                    GraphContent.same(
+                            withoutVersionAttributes(expected), withoutVersionAttributes(actual));
             case SUMMARY -> sections(expected).equals(sections(actual));
             case DOT, SCORES ->
                     new HashSet<>(NormalizedLines.of(expected))
@@ -45,7 +47,8 @@ public final class TextComparison {
     static boolean strict(OutputKind kind, String expected, String actual) {
         return switch (kind) {
             case GRAPH ->
-                    NormalizedLines.of(withoutVersionAttributes(expected)).equals(NormalizedLines.of(withoutVersionAttributes(actual)));
+                    NormalizedLines.of(withoutVersionAttributes(expected))
+                            .equals(NormalizedLines.of(withoutVersionAttributes(actual)));
             case SUMMARY -> NormalizedLines.of(expected).equals(NormalizedLines.of(actual));
             // The recorded dot graphs and scores have sorted lines.
             case DOT -> NormalizedLines.of(expected).equals(NormalizedLines.of(sortedDot(actual)));

@@ -154,7 +154,9 @@ public final class Dev extends Command {
 
     private String title() {
         String cibTitle = new DevCib(this).title();
-        return "Systole · " + cibTitle + (isMaxSpeed() ? "" : " · " + speed() + " times faster than life");
+        return "Systole · "
+                + cibTitle
+                + (isMaxSpeed() ? "" : " · " + speed() + " times faster than life");
     }
 
     // ---- The terminal.

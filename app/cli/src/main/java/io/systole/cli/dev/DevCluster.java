@@ -37,6 +37,7 @@ final class DevCluster {
 
     /// The hosts of a maintenance run that were booted again, and whose work is not yet recorded as done.
     private final Set<NodeName> rebooted = new HashSet<>();
+
     private final OperatedCluster operated;
 
     DevCluster(Element document, long seed) {

@@ -70,7 +70,8 @@ final class FaultCommands {
                     case "kill-controller" -> killController(host(1));
                     case "fail" -> fail(resource());
                     case "lie" -> lie(resource());
-                    case "fail-stop" -> faultInNext(Task.STOP, new Fault.Fails(Done.NOTHING), "fail");
+                    case "fail-stop" ->
+                            faultInNext(Task.STOP, new Fault.Fails(Done.NOTHING), "fail");
                     case "fail-migration" -> failMigration(resource(), host(2), times(3));
                     case "set", "meta" -> set(resource());
                     case "stall" -> faultInNext(Task.MIGRATE_TO, new Fault.Hangs(), "hang");

@@ -139,7 +139,8 @@ final class InteractiveSession {
         switch (pace) {
             case ClockSpeed.Max() -> {
                 if (waitDeadline.isEmpty()) clock.pause(Playback.FRAME);
-                else if (isSleeping && (isSwitchedOff() || dev.nextEvent().isAfter(waitDeadline.get())))
+                else if (isSleeping
+                        && (isSwitchedOff() || dev.nextEvent().isAfter(waitDeadline.get())))
                     dev.runTo(waitDeadline.get());
                 else dev.step();
             }

@@ -63,7 +63,9 @@ final class FencingExecution {
                     .ifRefused(reason -> fail(host, reason));
             execution
                     .watcher()
-                    .until(_ -> pollResult(host, isNew).isPresent() ? done() : underWay(), deadline);
+                    .until(
+                            _ -> pollResult(host, isNew).isPresent() ? done() : underWay(),
+                            deadline);
             PastFencing fencing =
                     pollResult(host, isNew)
                             .orElseThrow(() ->

@@ -31,6 +31,7 @@ public final class CibFileSearch {
 
     /// The number of bytes that [#onlyBeginnings] delivers.
     private static final int BEGINNING = 2048;
+
     private static final String CUT_OFF = "it is truncated. Copy the whole file again.";
     private static final Pattern SAVED_INPUT =
             Pattern.compile("pe-(input|warn|error)-\\d+(\\.(raw|xml))?(\\.(bz2|gz|xz|zst))?");
@@ -137,7 +138,8 @@ public final class CibFileSearch {
             case ZSTD ->
                     throw new IOException("it is compressed by zstd. Unpack it first: zstd -d");
             case TAR, GNU_TAR -> readArchive(new TarArchiveInputStream(in), name, depth);
-            case ZIP -> readArchive(new ZipArchiveInputStream(in, "UTF-8", true, true), name, depth);
+            case ZIP ->
+                    readArchive(new ZipArchiveInputStream(in, "UTF-8", true, true), name, depth);
             case PLAIN -> deliverText(in, name);
         }
     }
@@ -156,7 +158,8 @@ public final class CibFileSearch {
         }
     }
 
-    private void readArchive(ArchiveInputStream<?> archive, String name, int depth) throws IOException {
+    private void readArchive(ArchiveInputStream<?> archive, String name, int depth)
+            throws IOException {
         try (archive) {
             for (ArchiveEntry entry = archive.getNextEntry();
                     entry != null;

@@ -67,7 +67,9 @@ final class HistoryOptions {
                 isJournalNamed() || AccessRights.isSuperuser(System.getProperty("user.name"));
         return new JournalHistory(
                 directory,
-                readsFiles ? new JournalReader(directory) : new JournalCopy(HistoryOptions::fromDaemon),
+                readsFiles
+                        ? new JournalReader(directory)
+                        : new JournalCopy(HistoryOptions::fromDaemon),
                 disclosure(),
                 fencer);
     }

@@ -45,6 +45,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
 
     /// Receives the plan and the progress: standard error if the output is JSON or YAML.
     private final PrintWriter out;
+
     private final ProgressWatcher watcher;
     private Steps steps = new Steps() {};
     private Optional<Instant> requestDeadline = Optional.empty();

@@ -72,6 +72,7 @@ final class InputFiles {
 
     /// The CIBs that are not saved inputs.
     private final List<Head> others = new ArrayList<>();
+
     private final Map<String, SearchResult.Text> cachedMembers = new HashMap<>();
     private final int mostHeld;
     private final Consumer<InputProblem> problems;
@@ -233,7 +234,8 @@ final class InputFiles {
                         name -> names.contains(name) || !CibFileSearch.isSavedInput(name),
                         found -> {
                             if (found instanceof SearchResult.Text file
-                                    && names.contains(file.name())) cachedMembers.put(file.name(), file);
+                                    && names.contains(file.name()))
+                                cachedMembers.put(file.name(), file);
                         });
         sources.forEach(search.leavingInputsCompressed()::search);
     }

@@ -45,7 +45,8 @@ record Timeline(ReviewSentences words, Review review) {
         int x(Instant at) {
             long whole = Math.max(1, Duration.between(from, until).toMillis());
             return Math.clamp(
-                    LABEL_WIDTH + (WIDTH - LABEL_WIDTH) * Duration.between(from, at).toMillis() / whole,
+                    LABEL_WIDTH
+                            + (WIDTH - LABEL_WIDTH) * Duration.between(from, at).toMillis() / whole,
                     LABEL_WIDTH,
                     WIDTH);
         }
@@ -65,7 +66,8 @@ record Timeline(ReviewSentences words, Review review) {
     Markup whole() {
         var scale = new Scale(review.from(), review.until());
         var numbers =
-                happened().stream().collect(Collectors.groupingBy(number -> interruption(number).resource()));
+                happened().stream()
+                        .collect(Collectors.groupingBy(number -> interruption(number).resource()));
         var lines = new ArrayList<Markup>();
         for (String resource : review.resources())
             if (review.resources().size() <= MOST_RESOURCES || numbers.containsKey(resource))
@@ -142,13 +144,18 @@ record Timeline(ReviewSentences words, Review review) {
             Stream.of(it.host(), hostAfter(it))
                     .distinct()
                     .forEach(host ->
-                            resourcesByHost.computeIfAbsent(host.value(), _ -> new ArrayList<>())
+                            resourcesByHost
+                                    .computeIfAbsent(host.value(), _ -> new ArrayList<>())
                                     .add(it.resource()));
         var parts = new ArrayList<Markup>();
         var rowByHostAndResource = new HashMap<List<String>, Integer>();
         int bottom = TOP;
         for (var host : resourcesByHost.entrySet()) {
-            parts.add(band(host.getKey(), bottom, ROW_HEIGHT * (host.getValue().size() + 1) + BAND_SPACING));
+            parts.add(
+                    band(
+                            host.getKey(),
+                            bottom,
+                            ROW_HEIGHT * (host.getValue().size() + 1) + BAND_SPACING));
             bottom += BAND_SPACING;
             for (String resource : host.getValue()) {
                 bottom += ROW_HEIGHT;
@@ -158,8 +165,12 @@ record Timeline(ReviewSentences words, Review review) {
         }
         for (int number : numbers) {
             PastInterruption it = interruption(number);
-            int before = rowByHostAndResource.getOrDefault(List.of(it.host().value(), it.resource()), TOP);
-            int after = rowByHostAndResource.getOrDefault(List.of(hostAfter(it).value(), it.resource()), TOP);
+            int before =
+                    rowByHostAndResource.getOrDefault(
+                            List.of(it.host().value(), it.resource()), TOP);
+            int after =
+                    rowByHostAndResource.getOrDefault(
+                            List.of(hostAfter(it).value(), it.resource()), TOP);
             parts.add(
                     labelledLine(
                             it.resource(),

@@ -113,7 +113,8 @@ public final class SchedulerCommand extends Command {
         try {
             return switch (operation.fulfil(handover, consent)) {
                 case HandoverResult.Done(var text) -> {
-                    if (consent != Approval.PLAN_ONLY) why.ifPresent(it -> recordReason(it, subcommand));
+                    if (consent != Approval.PLAN_ONLY)
+                        why.ifPresent(it -> recordReason(it, subcommand));
                     subcommand.out().println(text);
                     yield CommandLine.ExitCode.OK;
                 }

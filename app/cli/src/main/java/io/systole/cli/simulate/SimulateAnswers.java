@@ -60,7 +60,8 @@ record SimulateAnswers(SimulateOptions options) {
                                 .distinct()
                                 .toList();
         // Unrequested explanations are left out of the text of crm_simulate, which must stay exact.
-        boolean explainsInterruptions = !options.hasWhyOption() && (!options.isCrmSimulateFormat() || isData);
+        boolean explainsInterruptions =
+                !options.hasWhyOption() && (!options.isCrmSimulateFormat() || isData);
         // The text begins with the impact, which already gives the reason for each interruption.
         boolean isImpactPrinted = impact.isPresent() && !isData;
         return new Answers(

@@ -45,6 +45,7 @@ final class DefinitionEdit {
 
     /// The parsed form of [#before]; also empty if that copy is invalid.
     private final Optional<Definition> former;
+
     private final boolean isForced;
 
     DefinitionEdit(
@@ -61,7 +62,8 @@ final class DefinitionEdit {
 
     /// Returns the change to a definition that a person has written.
     Change to(Definition written) {
-        // A state copy is stored under the domain's UUID, so keep the UUID if the new text has none.
+        // A state copy is stored under the domain's UUID, so keep the UUID if the new text has
+        // none.
         Definition definition =
                 former.flatMap(Definition::stateCopy).isPresent()
                         ? DomainEditor.withUuid(written, former.orElseThrow().uuid())
@@ -131,7 +133,9 @@ final class DefinitionEdit {
                                 it.resource().equals(vm.id())
                                         && it.kind() == VmFinding.Kind.LIBVIRT_CHANGED);
         Definition persistent =
-                isPersistentChanged ? vm.dump(hosts, Verb.DUMP, definition.name()).orElse(guest) : guest;
+                isPersistentChanged
+                        ? vm.dump(hosts, Verb.DUMP, definition.name()).orElse(guest)
+                        : guest;
         Predicate<DeviceChange> isNotPendingEdit =
                 change ->
                         vm.notes().pendingEdits().stream()

@@ -54,7 +54,9 @@ final class DomainInventory {
                 .forEach((host, reply) -> listed.addAll(DomainFact.parse(host, reply.text())));
         for (DomainFact it : listed)
             if (it.fact() == Fact.NAMED)
-                domainNamesByFile.computeIfAbsent(it.file(), _ -> new ArrayList<>()).add(it.domain());
+                domainNamesByFile
+                        .computeIfAbsent(it.file(), _ -> new ArrayList<>())
+                        .add(it.domain());
         List<DomainFact> facts =
                 wanted.stream()
                         .flatMap(it -> about(it, Fact.DEFINED, Fact.RUNNING, Fact.XEN_FILE))

@@ -138,7 +138,8 @@ final class EditCommand extends ClusterCommand {
         }
         var storage = new StorageLocator(hosts, vms.stream().map(ConfiguredVm::file));
         var fileHosts = new LinkedHashMap<String, DefinitionCopies.FileHosts>();
-        for (ConfiguredVm vm : vms) fileHosts.put(vm.file(), storage.fileHosts(vm.file(), vm.home()));
+        for (ConfiguredVm vm : vms)
+            fileHosts.put(vm.file(), storage.fileHosts(vm.file(), vm.home()));
         return new DefinitionCopies(hosts, fileHosts);
     }
 

@@ -245,14 +245,16 @@ final class LibvirtTakeover {
                 && former.filter(it -> !it.directory().equals(copy.get().directory())).isPresent())
             return Optional.of("the directory can be changed only while the VM runs.");
         String place = copy.get().directory();
-        return trials.directoryObstacle(place, hostsWithAccess(place, domain)).or(trials::hookObstacle);
+        return trials.directoryObstacle(place, hostsWithAccess(place, domain))
+                .or(trials::hookObstacle);
     }
 
     /// Plans the saving of the state. For a stopped guest, the host on which it ran last has the newest files.
     private void planSave(Domain domain, Definition kept, List<HostUse> files) {
         String place = kept.stateCopy().orElseThrow().directory();
         needsHook = true;
-        for (NodeName host : domain.isRunning() ? List.of(domain.home()) : hostsWithAccess(place, domain))
+        for (NodeName host :
+                domain.isRunning() ? List.of(domain.home()) : hostsWithAccess(place, domain))
             saves.add(new Step(host, new Call(Verb.SAVE_STATE, domain.vm(), kept.text())));
         remarks.add(
                 "libvirt keeps the %s of %s local to one host. Systole keeps a copy in %s, and restores it before each start."
@@ -305,7 +307,8 @@ final class LibvirtTakeover {
     /// Saves the state. Call it before any host has the new definitions.
     void saveState(String remedy) {
         if (needsHook)
-            hosts.change(sameCallsOn(hosts.online(), List.of(new Call(Verb.INSTALL_HOOK, ""))), remedy);
+            hosts.change(
+                    sameCallsOn(hosts.online(), List.of(new Call(Verb.INSTALL_HOOK, ""))), remedy);
         for (Step it : saves) hosts.change(Map.of(it.host(), List.of(it.call())), remedy);
         hosts.change(sameCallsOn(hosts.answering(), redefinitions), remedy);
     }

@@ -81,7 +81,8 @@ final class StorageLocator {
     DefinitionCopies.FileHosts fileHosts(String file, NodeName preferred) {
         List<NodeName> withAccess = hostsWithAccess(file, preferred);
         boolean isShared = on(preferred).isShared(file);
-        return new DefinitionCopies.FileHosts(isShared ? List.of(withAccess.getFirst()) : withAccess, isShared);
+        return new DefinitionCopies.FileHosts(
+                isShared ? List.of(withAccess.getFirst()) : withAccess, isShared);
     }
 
     /// Returns the resources that provide the VM's files. Optional images count too, because QEMU keeps their storage busy.

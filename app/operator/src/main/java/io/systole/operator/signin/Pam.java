@@ -95,10 +95,13 @@ record Pam(String service) {
                 MemorySegment responses = list.reinterpret(count * STRUCT_SIZE);
                 MemorySegment messages = prompts.reinterpret(count * ADDRESS.byteSize());
                 for (int i = 0; i < count; i++) {
-                    MemorySegment message = messages.getAtIndex(ADDRESS, i).reinterpret(STRUCT_SIZE);
+                    MemorySegment message =
+                            messages.getAtIndex(ADDRESS, i).reinterpret(STRUCT_SIZE);
                     if (message.get(JAVA_INT, 0) == PROMPT_WITHOUT_ECHO)
                         responses.set(
-                                ADDRESS, i * STRUCT_SIZE, (MemorySegment) STRDUP.invokeExact(password));
+                                ADDRESS,
+                                i * STRUCT_SIZE,
+                                (MemorySegment) STRDUP.invokeExact(password));
                 }
                 answers.reinterpret(ADDRESS.byteSize()).set(ADDRESS, 0, list);
                 return SUCCESS;

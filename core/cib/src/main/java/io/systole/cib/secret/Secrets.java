@@ -21,7 +21,8 @@ public final class Secrets {
             "passw(?:or)?d?\\d*|passphrase|pwd|(?<![a-z])pass|secret|token|credentials?|community"
                     + "|(?:api|auth|access|secret|private|encryption|hexadecimal)[-_]?k(?:ey|g)";
 
-    private static final Pattern SECRET_NAME = Pattern.compile("(?i).*(?:passw.*|" + SECRET_WORDS + ")");
+    private static final Pattern SECRET_NAME =
+            Pattern.compile("(?i).*(?:passw.*|" + SECRET_WORDS + ")");
 
     /// Matches the names of settings that only say where a secret is kept.
     private static final Pattern LOCATION_NAME = Pattern.compile("(?i).*(?:file|script|path)");

@@ -28,6 +28,7 @@ public record FailedCheck(
     public static final String ATTRIBUTE = "systole-unhealthy";
 
     private static final String FAILED = "failed";
+
     /// The script `check-guest` begins its message with this text if it could not run the check.
     private static final String NOT_CHECKED = "not checked: ";
 

@@ -85,13 +85,15 @@ public final class OperationHistories {
 
     /// Returns the `migrate_to` entry for this route; empty if there are several.
     public Optional<HistoryEntry> departure(String resource, MigrationRoute route) {
-        return uniqueEntry(resource, route.source(), Task.MIGRATE_TO, "migrate_target", route.target());
+        return uniqueEntry(
+                resource, route.source(), Task.MIGRATE_TO, "migrate_target", route.target());
     }
 
     /// Returns the `migrate_from` entry for this route; empty if there are several. A node keeps only its last arrival, so this
     /// may belong to an earlier migration.
     public Optional<HistoryEntry> arrival(String resource, MigrationRoute route) {
-        return uniqueEntry(resource, route.target(), Task.MIGRATE_FROM, "migrate_source", route.source());
+        return uniqueEntry(
+                resource, route.target(), Task.MIGRATE_FROM, "migrate_source", route.source());
     }
 
     /// Returns the `migrate_from` entry that belongs to this `migrate_to`: it has the same route, and is not older.

@@ -9,6 +9,7 @@ import java.util.Set;
 /// Validates the status section of a CIB, and warns about the invalid entries, which are ignored.
 final class HistoryValidator {
     private static final String IGNORED = "It is ignored.";
+
     /// The operations whose status and exit code are checked.
     private static final Set<String> TASKS =
             Set.of(

@@ -37,8 +37,10 @@ final class IdValidator {
                     "date_spec",
                     "duration",
                     "fencing-level");
+
     /// Of two such elements with the same id, only the first is used. Of other elements, both are used.
     private static final Set<String> FIRST_IS_USED = Set.of("template", "tag");
+
     /// The `id` of these elements names another element, so it may be repeated.
     private static final Set<String> REFERENCES = Set.of("resource_ref", "obj_ref");
 

@@ -118,10 +118,12 @@ record RuleValidator(ProblemCollector problems) {
         problems.oneOf(Severity.ERROR, element, "operation", DATE_OPERATIONS, NEVER);
         switch (element.attribute("operation", "in_range").toLowerCase(Locale.ROOT)) {
             case "gt" -> {
-                if (!checkDateIfPresent(element, "start")) reportNeverPasses(element, "'gt' needs a start");
+                if (!checkDateIfPresent(element, "start"))
+                    reportNeverPasses(element, "'gt' needs a start");
             }
             case "lt" -> {
-                if (!checkDateIfPresent(element, "end")) reportNeverPasses(element, "'lt' needs an end");
+                if (!checkDateIfPresent(element, "end"))
+                    reportNeverPasses(element, "'lt' needs an end");
             }
             case "in_range" -> {
                 boolean hasStart = checkDateIfPresent(element, "start");

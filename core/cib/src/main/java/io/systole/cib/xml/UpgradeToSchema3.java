@@ -24,11 +24,13 @@ final class UpgradeToSchema3 {
                     "stop_orphan_actions",
                     "stop_orphan_resources",
                     "symmetric_cluster");
+
     /// The cluster options that become resource defaults, with their new names.
     private static final Map<String, String> RESOURCE_DEFAULTS =
             Map.of(
                     "default-resource-stickiness", "resource-stickiness",
                     "is-managed-default", "is-managed");
+
     /// The settings that move from an operation's instance attributes to its meta-attributes.
     private static final Set<String> OPERATION_SETTINGS =
             Set.of(
@@ -206,7 +208,8 @@ final class UpgradeToSchema3 {
         return switch (pair.attribute("name", "").replace('_', '-')) {
             case "isolation", "isolation-host", "isolation-instance", "isolation-wrapper" ->
                     List.of(TreeRewriter.renamed(pair, "target-role").with("value", "Stopped"));
-            case "resource-failure-stickiness" -> asMigrationThreshold(pair, pair.attribute("value", ""));
+            case "resource-failure-stickiness" ->
+                    asMigrationThreshold(pair, pair.attribute("value", ""));
             default -> List.of(pair);
         };
     }

@@ -23,6 +23,7 @@ final class UpgradeToSchema4 {
 
     /// The ids of the resources and templates that the upgrade has removed.
     private final Set<String> removed = new HashSet<>();
+
     /// The location constraints that keep all resources off the former ping nodes.
     private final List<Element> bans = new ArrayList<>();
 

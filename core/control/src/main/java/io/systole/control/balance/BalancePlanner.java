@@ -70,8 +70,10 @@ final class BalancePlanner {
 
     private Snapshot cluster;
     private ClusterLoad loads;
+
     /// Whether the budget of simulations ran out before all candidates were tried.
     private boolean isIncomplete;
+
     /// The hosts whose loss the cluster would not survive before any move. Computed on first use.
     private @Nullable List<NodeName> atRisk;
 

@@ -64,7 +64,8 @@ public sealed interface CopyChoice {
         for (Chosen other : named.isPresent() ? List.<Chosen>of() : all) {
             if (other.copy.digest().equals(chosen.copy.digest())) continue;
             boolean isLater =
-                    !isVersioned.test(chosen) && other.copy.modified().isAfter(chosen.copy.modified());
+                    !isVersioned.test(chosen)
+                            && other.copy.modified().isAfter(chosen.copy.modified());
             if (isLater || (current.isPresent() && !isVersioned.test(other)))
                 return new Conflict(chosen.host, other.host);
         }

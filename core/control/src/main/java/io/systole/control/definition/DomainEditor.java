@@ -160,7 +160,8 @@ public final class DomainEditor {
                 .selfAndDescendants()
                 .noneMatch(it -> it.is("controller") && it.attribute("type", "").equals("pci")))
             runTimeChildren.add("address");
-        if (!device.is("interface")) return withoutIndexes(withoutChildren(device, runTimeChildren));
+        if (!device.is("interface"))
+            return withoutIndexes(withoutChildren(device, runTimeChildren));
         if (device.children("target")
                 .anyMatch(it -> it.attribute("dev", "").matches("(vnet|macvtap|vif)[\\d.]+")))
             runTimeChildren.add("target");

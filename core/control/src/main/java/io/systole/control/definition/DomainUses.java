@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 final class DomainUses {
     private final Set<HostUse> uses = new LinkedHashSet<>();
     private final Set<MigrationObstacle> obstacles = new LinkedHashSet<>();
+
     /// Descriptions of what the domain needs from its host, but Systole can't check there.
     private final Set<String> unchecked = new LinkedHashSet<>();
+
     private final String uuid;
 
     DomainUses(Element domain, String name, String uuid) {

@@ -21,13 +21,16 @@ final class XenConfig {
     private static final String STRING = "\"(?:[^\"\\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)*+'";
     private static final String ATOM = STRING + "|\\d[\\da-fx]*+";
     private static final String ITEMS = ATOM + "|[\\s,]|#.*+";
+
     /// What may separate two settings: white space, semicolons and comments.
     private static final Pattern GAP = Pattern.compile("(?:[\\s;]|#.*+)*+");
+
     /// `name = value` or `name += value`. The value is an atom, or a list that may contain lists.
     private static final Pattern SETTING =
             Pattern.compile(
                     "([a-z][\\w.]*+)[ \\t]*\\+?=[ \\t]*(%1$s|\\[(?:%2$s|\\[(?:%2$s)*+])*+])[ \\t\\r]*(?=[;#\\n]|\\z)"
                             .formatted(ATOM, ITEMS));
+
     private static final Pattern VALUE = Pattern.compile("#.*|" + ATOM);
 
     /// The path, after `target=` or a prefix such as `phy:`.

@@ -92,7 +92,9 @@ final class HostLossDiagnostic {
                                 .map(Outage::resource)
                                 .toList();
                 if (!resources.isEmpty())
-                    downAfterLoss.computeIfAbsent(resources, _ -> new ArrayList<>()).add(impact.host());
+                    downAfterLoss
+                            .computeIfAbsent(resources, _ -> new ArrayList<>())
+                            .add(impact.host());
             }
         return downAfterLoss;
     }

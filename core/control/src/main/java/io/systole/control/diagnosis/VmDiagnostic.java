@@ -111,7 +111,8 @@ final class VmDiagnostic {
                     Finding.warning(
                             "%s may not migrate live (allow-migrate is not set)."
                                     .formatted(NameList.and(withoutMigration)),
-                            "A drain stops it and starts it elsewhere." + noteOnOtherVms(withoutMigration),
+                            "A drain stops it and starts it elsewhere."
+                                    + noteOnOtherVms(withoutMigration),
                             NextStep.checked(() -> fix)));
     }
 

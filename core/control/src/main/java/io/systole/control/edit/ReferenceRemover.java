@@ -43,7 +43,8 @@ public final class ReferenceRemover {
                         it.attribute("first", "").equals(primitive)
                                 || it.attribute("with-rsc", "").equals(primitive)
                                 || (isMember(it) && it.id().equals(primitive));
-        Element untied = document.changingChild("configuration", it -> without(it, makesOthersDepend));
+        Element untied =
+                document.changingChild("configuration", it -> without(it, makesOthersDepend));
         return CibValues.entries(untied, "resources")
                 .filter(it -> it.is("group") && it.children("primitive").count() > 1)
                 .flatMap(group ->

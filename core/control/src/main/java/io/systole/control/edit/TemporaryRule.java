@@ -15,6 +15,7 @@ import java.util.Optional;
 public final class TemporaryRule {
     /// How long the rule applies if no process removes it after the move.
     private static final Duration LIFETIME = Duration.ofMinutes(30);
+
     private static final String PREFIX = RequestedLocation.PREFER;
 
     private static final String SCORE = RequestedLocation.MOVE_SCORE;

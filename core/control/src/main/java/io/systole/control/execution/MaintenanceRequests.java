@@ -52,7 +52,8 @@ public final class MaintenanceRequests {
                 .or(() ->
                         change(it ->
                                 withReasonOnHosts(
-                                        withOptions.apply(MaintenanceRun.begin(it, hosts)), hosts)));
+                                        withOptions.apply(MaintenanceRun.begin(it, hosts)),
+                                        hosts)));
     }
 
     /// Returns why no run can begin; empty if one can.

@@ -28,8 +28,10 @@ public final class ProgressWatcher {
     private final Consumer<Event> listener;
     private final RequestScope scope = new RequestScope();
     private final Map<String, FailedCheck> failedChecks = new LinkedHashMap<>();
+
     /// The VMs that were started again after their service check had failed.
     private final Set<String> restarted = new HashSet<>();
+
     private int reportedEventCount;
     private Instant lastNews;
     private String lastWaitingText = "";

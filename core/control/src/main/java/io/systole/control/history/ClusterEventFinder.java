@@ -25,8 +25,10 @@ public final class ClusterEventFinder {
     private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
 
     private final ClusterChanges changes;
+
     /// When the observation began. Older results may still appear in the CIB, but are not reported as events.
     private final Instant beginning;
+
     private Element last;
 
     /// The resources whose migration has failed and has no [MigrationReport] yet, by transition key. The report follows within

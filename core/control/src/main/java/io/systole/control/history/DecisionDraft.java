@@ -19,6 +19,7 @@ final class DecisionDraft {
 
     private final PastDecision decision;
     private final Map<String, Map<Slot, PastOperation>> operations = new LinkedHashMap<>();
+
     /// For each resource that this transition starts, since when it was down.
     private final Map<String, DowntimeTracker.Down> downs = new HashMap<>();
 

@@ -83,7 +83,11 @@ public record ExplainedDecision(
                                 OperatorReasonText.of(decision.before()).mainCauses(why).stream());
         Stream<String> occasion = decision.occasion(movement).stream();
         if (movement.isAfterLoss()) return occasion.toList();
-        var all = Stream.of(operatorReason, occasion, schedulerCauses).flatMap(it -> it).distinct().toList();
+        var all =
+                Stream.of(operatorReason, occasion, schedulerCauses)
+                        .flatMap(it -> it)
+                        .distinct()
+                        .toList();
         return all.isEmpty() ? List.of("the cause is not recorded here") : all;
     }
 

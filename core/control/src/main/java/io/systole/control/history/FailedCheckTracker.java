@@ -53,7 +53,8 @@ final class FailedCheckTracker {
     }
 
     private boolean rememberIfNew(FailedCheck check) {
-        if (!check.at().isAfter(latestFailureByVm.getOrDefault(check.resource(), Instant.MIN))) return false;
+        if (!check.at().isAfter(latestFailureByVm.getOrDefault(check.resource(), Instant.MIN)))
+            return false;
         latestFailureByVm.put(check.resource(), check.at());
         return true;
     }

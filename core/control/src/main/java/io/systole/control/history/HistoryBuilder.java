@@ -25,6 +25,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
 
     /// The decisions, by the id of their transition.
     private final Map<String, DecisionDraft> drafts = new LinkedHashMap<>();
+
     private final List<HostEvent> hosts = new ArrayList<>();
     private final List<FalseAlarm> alarms = new ArrayList<>();
     private final List<FailedCheck> failedChecks = new ArrayList<>();
@@ -36,6 +37,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
 
     /// The running operations, by host and resource. They are marked as failed if their host goes down.
     private final Map<NodeName, Map<String, Pending>> pending = new HashMap<>();
+
     /// When each host last had an operation or an event. Its loss is not dated earlier than that.
     private final Map<NodeName, Instant> lastSeen = new HashMap<>();
 
@@ -137,7 +139,8 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
 
     /// Returns the decision to which an operation belongs. The first operation of a transition creates it, and the CIB
     /// before that operation is taken as the scheduler's input.
-    private DecisionDraft findOrCreateDraft(PastOperation operation, JournalEntry before, JournalEntry entry) {
+    private DecisionDraft findOrCreateDraft(
+            PastOperation operation, JournalEntry before, JournalEntry entry) {
         DecisionDraft migration = migrations.get(operation.resource());
         if (migration != null && migration.isEndedBy(operation)) return migration;
         DecisionDraft draft = drafts.get(operation.transition());

@@ -18,6 +18,7 @@ import java.util.Optional;
 public record PastOperation(String resource, NodeName host, HistoryEntry entry) {
     /// The id of the entries that [#asArrivalOf] makes. No host has recorded them.
     private static final String PROBED_ARRIVAL_ID = "#probed";
+
     /// The source and target of an operation that is no migration.
     private static final NodeName UNNAMED = new NodeName("");
 
@@ -73,7 +74,9 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
     /// transition.
     PastOperation asArrivalOf(PastOperation departure) {
         return new PastOperation(
-                resource, departure.target(), entry.asArrivalOf(departure.entry(), PROBED_ARRIVAL_ID));
+                resource,
+                departure.target(),
+                entry.asArrivalOf(departure.entry(), PROBED_ARRIVAL_ID));
     }
 
     String key() {

@@ -22,8 +22,10 @@ final class ConvergenceController {
     private final Duration maxPause;
     private final boolean estimatesEnd;
     private final RemainingMemoryTrend trend = new RemainingMemoryTrend();
+
     /// The pause that the hypervisor has accepted.
     private Duration allowed = FIRST_PAUSE;
+
     /// The pause that the hypervisor should allow.
     private Duration wanted;
 
@@ -43,7 +45,8 @@ final class ConvergenceController {
         if (hasSlowPassEnded) wanted = capped(allowed.multipliedBy(2));
         long throttle = job.progress().throttle().orElse(0);
         // A stall counts only from the moment when neither the pause nor the throttle can grow.
-        boolean canEscalate = !allowed.equals(maxPause) || (throttle > 0 && throttle < MAX_THROTTLE);
+        boolean canEscalate =
+                !allowed.equals(maxPause) || (throttle > 0 && throttle < MAX_THROTTLE);
         if (canEscalate) trend.restart(now);
         return Optional.of(wanted).filter(it -> !it.equals(allowed));
     }

@@ -47,9 +47,12 @@ public final class MigrationSupervisor {
 
     /// The transition keys of the operations whose result has been seen, so that each is reported once.
     private final Set<String> ended = new HashSet<>();
+
     private final List<Yield> yields = new ArrayList<>();
+
     /// Whether a migration is running on any online host.
     private boolean isAnyMigrating;
+
     private @Nullable Snapshot last;
 
     /// @param writer sets [MigrationReport#ATTRIBUTE] of the host, and returns whether that has worked

@@ -67,6 +67,7 @@ final class OutgoingMigration {
 
     /// When urgent work first called for an abort. [#GRACE] counts from then.
     private Optional<Instant> graceBegan = Optional.empty();
+
     private Optional<AbortReason> aborted = Optional.empty();
     private Optional<String> problem = Optional.empty();
     private @Nullable Instant answeredAt;
@@ -156,8 +157,10 @@ final class OutgoingMigration {
 
     private Optional<AbortReason> reasonToAbort(Optional<Hypervisor.Copying> job, Instant now) {
         return urgentAbortReason
-                .or(() -> stallAbortReason.filter(_ -> !now.isBefore(changedAt.plus(MAX_STEP_DELAY))))
-                .filter(it -> it instanceof AbortReason.Cancelled || !beginOrContinueGrace(job, now))
+                .or(() ->
+                        stallAbortReason.filter(_ -> !now.isBefore(changedAt.plus(MAX_STEP_DELAY))))
+                .filter(it ->
+                        it instanceof AbortReason.Cancelled || !beginOrContinueGrace(job, now))
                 .or(() -> job.filter(it -> convergence.isHopeless(it, now)).map(this::tooBusy))
                 .or(() -> outOfTime(job, now));
     }

@@ -19,10 +19,12 @@ final class RemainingMemoryTrend {
 
     /// A stall takes at least this many passes, and at least [#STALLED_TIME], without a new lowest peak.
     private static final int STALLED_PASSES = 3;
+
     private static final Duration STALLED_TIME = Duration.ofSeconds(20);
 
     /// The bytes that had been sent when the current pass began; -1 during the first pass.
     private long sentBeforePass = -1;
+
     private long peak;
     private long lastPeak = Long.MAX_VALUE;
     private long lowestPeak = Long.MAX_VALUE;

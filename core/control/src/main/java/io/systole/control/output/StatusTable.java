@@ -31,6 +31,7 @@ public final class StatusTable {
     private final List<HostStatus> hosts;
     private final List<VmRow> vms;
     private final AnsiColors colors;
+
     /// The width of a column of names.
     private final int width;
 

@@ -122,7 +122,8 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
         return new NodeName(step.step().target().orElseThrow().name());
     }
 
-    private static PlannedOutage outage(Outage outage, Optional<Fix> fix, List<TimedStep> ownSteps) {
+    private static PlannedOutage outage(
+            Outage outage, Optional<Fix> fix, List<TimedStep> ownSteps) {
         Optional<Duration> began = find(ownSteps, Task.STOP).map(TimedStep::begins);
         Optional<Long> seconds =
                 outage.to()

@@ -46,7 +46,8 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         var turns = new ArrayList<Turn>();
         Snapshot state = cluster.afterRunningWork();
         for (NodeName host : hosts) {
-            if (!turns.isEmpty()) state = afterTurn(turns.getLast().refill(), turns.getLast().host());
+            if (!turns.isEmpty())
+                state = afterTurn(turns.getLast().refill(), turns.getLast().host());
             ChangePlan drain =
                     ChangePlan.of(state, Request.drain(host), Optional.empty(), isForced);
             turns.add(new Turn(host, drain, refill(state.with(drain.changed()), host)));

@@ -56,8 +56,10 @@ final class WhatIfPlanner {
     private final Snapshot before;
     private final WhatIf whatIf;
     private final List<Request> accepted = new ArrayList<>();
+
     /// The moves that would be refused. They are not simulated.
     private final List<Blocker> refused = new ArrayList<>();
+
     /// A sentence for each request about a resource that has nothing to change.
     private final List<String> objections = new ArrayList<>();
 
@@ -66,8 +68,10 @@ final class WhatIfPlanner {
 
     private final List<PlannedStep> steps = new ArrayList<>();
     private final List<PlannedOutage> outages = new ArrayList<>();
+
     /// The simulated time since the requests were made.
     private Duration elapsed = Duration.ZERO;
+
     private boolean isPlannedOutage;
 
     WhatIfPlanner(Snapshot before, WhatIf whatIf) {
@@ -149,12 +153,15 @@ final class WhatIfPlanner {
                 List.copyOf(blockers),
                 refusals,
                 cancelled(),
-                firstPlan.overriddenPins().stream().map(ChangePlan.OverriddenPin::resource).toList(),
+                firstPlan.overriddenPins().stream()
+                        .map(ChangePlan.OverriddenPin::resource)
+                        .toList(),
                 Stream.concat(
                                 objections.stream(),
                                 accepted.stream()
                                         .flatMap(request ->
-                                                new ChangePlanText(firstPlan).notes(request).stream()))
+                                                new ChangePlanText(firstPlan)
+                                                        .notes(request).stream()))
                         .distinct()
                         .toList(),
                 accepted.stream().anyMatch(RestoreConfiguration.class::isInstance)
@@ -185,7 +192,8 @@ final class WhatIfPlanner {
     // ---- Transitions.
 
     private Snapshot atElapsedTime(Element document) {
-        return new Snapshot(document, before.now().plus(elapsed), before.choice(), before.reports());
+        return new Snapshot(
+                document, before.now().plus(elapsed), before.choice(), before.reports());
     }
 
     /// Removes the temporary stop of each [Restart], so that the stopped resource may start again.
@@ -226,7 +234,8 @@ final class WhatIfPlanner {
     private void add(Schedule schedule, Snapshot cluster, Set<String> failing) {
         AdvisedImpact impact = impact(schedule, cluster);
         var transition =
-                PlannedTransition.of(schedule, impact, cluster, elapsed, unclonedPrimitives, failing);
+                PlannedTransition.of(
+                        schedule, impact, cluster, elapsed, unclonedPrimitives, failing);
         // A failure ends a transition. Steps that had not begun by then are planned again.
         for (PlannedStep step : transition.steps())
             steps.removeIf(old -> !old.fails() && isSame(old.vm(), old.from(), step));

@@ -32,17 +32,21 @@ record AwaitedDiskJobs(ChangePlan plan) {
     /// Refuses `systole migrate`, whose rule would expire during a long backup. A drain waits instead. A migration that is
     /// due even without the request is no reason to refuse it.
     Optional<String> refusal(Request request) {
-        if (!(request instanceof MigrateResource) || delayingJobs().isEmpty()) return Optional.empty();
+        if (!(request instanceof MigrateResource) || delayingJobs().isEmpty())
+            return Optional.empty();
         ImpactReport anyway = plan.before().afterRunningWork().schedule().impact();
         return refusal(
-                delayingJobs().stream().filter(it -> !leaves(it, anyway)), "Repeat the command then.");
+                delayingJobs().stream().filter(it -> !leaves(it, anyway)),
+                "Repeat the command then.");
     }
 
     /// Refuses any migration if the scheduler would not wait for the job. Under `pacemaker` the failed attempt restarts the VM.
     Optional<String> refusalWithoutWaiting() {
         return plan.before().policy().has(Behavior.AWAIT_DISK_JOBS)
                 ? Optional.empty()
-                : refusal(delayingJobs().stream(), "Repeat the command then. To try anyway, add --force.");
+                : refusal(
+                        delayingJobs().stream(),
+                        "Repeat the command then. To try anyway, add --force.");
     }
 
     private static Optional<String> refusal(Stream<VmFinding> jobs, String nextStep) {

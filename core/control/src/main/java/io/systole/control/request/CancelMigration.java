@@ -140,7 +140,9 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                         .filter(it -> it.migration() instanceof MigrationState.PossiblyCopying)
                         .map(PrimitiveState::id)
                         .toList();
-        return hiddenMigrations(cluster.document()).filter(it -> copying.contains(it.vm())).findFirst();
+        return hiddenMigrations(cluster.document())
+                .filter(it -> copying.contains(it.vm()))
+                .findFirst();
     }
 
     private Optional<String> obstacle(RecordedMigration attempt, ChangePlan plan) {

@@ -55,8 +55,9 @@ public record Depend(String resource, String on, Variant variant) implements Dep
                     // Reuse an existing ordering that names `on` directly, so that it keeps its id,
                     // its actions and its `on-move`.
                     var orderings = new ArrayList<>(list.children());
-                    orderings.removeIf(
-                            it -> !replacedIds.contains(it.id()) || !it.attribute("first", "").equals(on));
+                    orderings.removeIf(it ->
+                            !replacedIds.contains(it.id())
+                                    || !it.attribute("first", "").equals(on));
                     if (orderings.isEmpty()) {
                         String id =
                                 CibValues.unusedIds(document)
@@ -93,7 +94,8 @@ public record Depend(String resource, String on, Variant variant) implements Dep
 
     /// Returns whether the configuration is as requested already.
     private boolean isMet(DependencyGraph graph) {
-        List<Ordering> binding = existingOrderings(graph).stream().filter(graph::isBinding).toList();
+        List<Ordering> binding =
+                existingOrderings(graph).stream().filter(graph::isBinding).toList();
         return switch (variant) {
             case FULL -> binding.stream().anyMatch(Ordering::symmetrical);
             case START_ONLY ->

@@ -65,7 +65,8 @@ public record MigrateResource(String resource, NodeName target) implements Resou
         return "%s.\nTo move it with an outage of %s: %s"
                 .formatted(
                         cause,
-                        NameList.and(relocationPlan.outages().stream().map(Outage::resource).toList()),
+                        NameList.and(
+                                relocationPlan.outages().stream().map(Outage::resource).toList()),
                         relocation.command());
     }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 public final class RequestedStop {
     private final String resource;
     private final List<String> parts;
+
     /// For a restart, the plan that follows the stop. It shows where the stopped resources start again.
     private final Optional<Schedule> restartPlan;
 

@@ -79,7 +79,10 @@ public record Separate(List<String> resources, Variant variant) implements Depen
                         .filter(it -> variant(it) != variant && !shared.contains(it.id()))
                         .map(Colocation::id)
                         .collect(Collectors.toSet());
-        var kept = existingSeparations(graph).stream().filter(it -> !replaced.contains(it.id())).toList();
+        var kept =
+                existingSeparations(graph).stream()
+                        .filter(it -> !replaced.contains(it.id()))
+                        .toList();
         String score = (variant == Variant.ALWAYS ? Score.MINUS_INFINITY : PREFERENCE).toString();
         Element without =
                 CibValues.changingConstraints(

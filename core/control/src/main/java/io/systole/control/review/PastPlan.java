@@ -131,7 +131,9 @@ final class PastPlan {
     boolean startsWithoutStop(String resource) {
         if (histories
                 .reachedTarget(resource)
-                .filter(it -> plansOperation(resource, Task.START, it) && !plansOperation(resource, Task.STOP, it))
+                .filter(it ->
+                        plansOperation(resource, Task.START, it)
+                                && !plansOperation(resource, Task.STOP, it))
                 .isPresent()) return true;
         return explanation().outcomes(resource).stream()
                 .anyMatch(it -> it.is(Verb.RELOAD) && !it.disturbed());
@@ -143,9 +145,12 @@ final class PastPlan {
     Optional<NodeName> overlookedTarget(String resource, NodeName source) {
         return histories
                 .staleTarget(resource, source)
-                .filter(_ -> plansOperation(resource, Task.STOP, source) && continuityDecision().isEmpty())
+                .filter(_ ->
+                        plansOperation(resource, Task.STOP, source)
+                                && continuityDecision().isEmpty())
                 .filter(it ->
-                        !plansOperation(resource, Task.STOP, it) && !plansOperation(resource, Task.MIGRATE_FROM, it));
+                        !plansOperation(resource, Task.STOP, it)
+                                && !plansOperation(resource, Task.MIGRATE_FROM, it));
     }
 
     private boolean plansOperation(String resource, Task task, NodeName host) {

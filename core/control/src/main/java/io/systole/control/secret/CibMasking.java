@@ -50,13 +50,16 @@ public final class CibMasking {
                         : ReplacedDigests.between(
                                 CibReader.fromTree(document), CibReader.fromTree(masked), now);
         return TreeEdit.existingChild(
-                masked, child -> child.is("status"), status -> maskedStatus(status, digests, secrets));
+                masked,
+                child -> child.is("status"),
+                status -> maskedStatus(status, digests, secrets));
     }
 
     /// Masks the secrets in the agents' messages and in attribute values of the status section, and replaces the digests.
     ///
     /// @param digests maps each digest of true parameters to the digest of the masked ones
-    private static Element maskedStatus(Element element, Map<String, String> digests, Secrets secrets) {
+    private static Element maskedStatus(
+            Element element, Map<String, String> digests, Secrets secrets) {
         Element result =
                 element.withChildren(
                         element.children().stream()

@@ -72,7 +72,8 @@ public record HostFencing(
             if (!unconfirmed.isEmpty())
                 switch (fencer.fenceDevices(host, document)) {
                     case Reported.Known(var reaching) ->
-                            devices.removeIf(it -> unconfirmed.contains(it) && !reaching.contains(it));
+                            devices.removeIf(
+                                    it -> unconfirmed.contains(it) && !reaching.contains(it));
                     case Reported.Unknown(var cause) ->
                             unknown =
                                     Optional.of(

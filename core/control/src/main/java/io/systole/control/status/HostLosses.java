@@ -120,8 +120,11 @@ final class HostLosses {
         // A tie is not counted as a loss of the quorum; `unknown()` reports it. The reset by SBD
         // depends on Corosync's two_node, so it is predicted only if Corosync has reported its
         // votes: two hosts may have a quorum device instead.
-        if ((!remainingVotes.isQuorum() && !remainingVotes.isTie() && onQuorumLoss != QuorumLoss.IGNORE)
-                || (snapshot.votes().isPresent() && onQuorumLoss.resetsDespiteQuorum(remainingVotes)))
+        if ((!remainingVotes.isQuorum()
+                        && !remainingVotes.isTie()
+                        && onQuorumLoss != QuorumLoss.IGNORE)
+                || (snapshot.votes().isPresent()
+                        && onQuorumLoss.resetsDespiteQuorum(remainingVotes)))
             return Optional.of(new HostLoss.NoQuorum(host));
         return fencing.stream()
                 .filter(it -> it.host().equals(host))

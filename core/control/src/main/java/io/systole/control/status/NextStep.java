@@ -67,6 +67,7 @@ public final class NextStep {
 
     /// Computes the content on first use, because checking a fix needs a simulation.
     private final Supplier<Content> source;
+
     private @Nullable Content content;
 
     private NextStep(Supplier<Content> source) {

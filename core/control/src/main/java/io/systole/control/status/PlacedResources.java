@@ -56,8 +56,10 @@ final class PlacedResources {
     private final Map<String, FailedCheck> failedChecks = new HashMap<>();
     private final Map<String, ServiceWait> serviceWaits;
     private final ClusterView view;
+
     /// The host that each resource has left for a drain.
     private final Map<String, NodeName> homes = new HashMap<>();
+
     private final PastOperations past;
     private final RequestedStops stops;
     private final List<StrayGuest> strays;
@@ -139,8 +141,13 @@ final class PlacedResources {
         State stateWithoutCheck = state(status, hosts);
         var failedCheck =
                 Optional.ofNullable(failedChecks.get(id))
-                        .filter(_ -> stateWithoutCheck == State.RUNNING || stateWithoutCheck == State.FAILED);
-        State state = stateWithoutCheck == State.RUNNING && failedCheck.isPresent() ? State.UNHEALTHY : stateWithoutCheck;
+                        .filter(_ ->
+                                stateWithoutCheck == State.RUNNING
+                                        || stateWithoutCheck == State.FAILED);
+        State state =
+                stateWithoutCheck == State.RUNNING && failedCheck.isPresent()
+                        ? State.UNHEALTHY
+                        : stateWithoutCheck;
         Optional<Migration> migration =
                 state == State.MIGRATING ? migration(status) : Optional.empty();
         Optional<NodeName> home =
@@ -266,7 +273,8 @@ final class PlacedResources {
         if (!status.managed()) return Optional.of("unmanaged: the cluster may not act on it");
         // Failed migrations are mentioned only while they matter: the resource has to leave its
         // host, or a backoff has not ended.
-        boolean isOnDrainedHost = status.nodes().stream().anyMatch(host -> Drain.isOn(document, host));
+        boolean isOnDrainedHost =
+                status.nodes().stream().anyMatch(host -> Drain.isOn(document, host));
         var failures = status.failedMigrations();
         if (state != State.RUNNING
                 || failures.stream().noneMatch(it -> isOnDrainedHost || it.nextTry().isAfter(now)))

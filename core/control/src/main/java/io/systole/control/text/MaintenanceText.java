@@ -78,7 +78,10 @@ public final class MaintenanceText {
                         .orElse("");
         if (MaintenanceRun.isInterrupted(cluster)) {
             String interrupted = "The run is interrupted: " + options.resumeCommand();
-            return Optional.of(rebootAdvice.map(it -> interrupted + ". " + it).orElse(interrupted + skipAdvice));
+            return Optional.of(
+                    rebootAdvice
+                            .map(it -> interrupted + ". " + it)
+                            .orElse(interrupted + skipAdvice));
         }
         if (rebootAdvice.isPresent()) return rebootAdvice;
         // Without advice to skip, no host is ready for its work.

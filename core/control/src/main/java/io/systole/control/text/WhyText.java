@@ -87,7 +87,8 @@ public final class WhyText {
         advised.outlook().ifPresent(it -> text.paragraph("  ", it));
     }
 
-    private static void addComparison(WrappedText text, NodeChoice choice, OperatorReasonText words) {
+    private static void addComparison(
+            WrappedText text, NodeChoice choice, OperatorReasonText words) {
         if (choice.standings().isEmpty()) return;
         int width =
                 choice.standings().stream()

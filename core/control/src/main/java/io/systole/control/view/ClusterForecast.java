@@ -19,8 +19,10 @@ public final class ClusterForecast {
 
     /// Finds the held resources of a schedule, with or without their fixes.
     private final Function<Schedule, List<AdvisedAnswer<HeldResource>>> advice;
+
     /// The snapshot from which `work` has yet to be computed; null afterwards.
     private @Nullable Snapshot pendingSnapshot;
+
     private Optional<RemainingWork> work = Optional.empty();
     private @Nullable List<AdvisedAnswer<HeldResource>> stays;
 

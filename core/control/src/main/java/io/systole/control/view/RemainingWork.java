@@ -29,10 +29,13 @@ final class RemainingWork {
     private final OperationHistories histories;
     private final Set<String> resources = new HashSet<>();
     private final Set<String> hosts = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
     /// The resources whose migration has already begun.
     private final Set<String> migrating = new HashSet<>();
+
     /// Whether every resource and host counts as busy.
     private boolean concernsAll;
+
     private boolean hasQueuedMigration;
     private final Schedule last;
 

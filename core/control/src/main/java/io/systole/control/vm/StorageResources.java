@@ -55,7 +55,8 @@ public final class StorageResources {
     }
 
     /// Records the paths that a resource provides, if its agent is one of the known storage agents.
-    private void addProvider(String agent, Supplier<Map<String, String>> parameters, String resource) {
+    private void addProvider(
+            String agent, Supplier<Map<String, String>> parameters, String resource) {
         UnaryOperator<String> value = name -> parameters.get().getOrDefault(name, "");
         switch (agent) {
             case "Filesystem" -> {

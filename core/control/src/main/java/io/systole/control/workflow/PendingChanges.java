@@ -41,7 +41,9 @@ public final class PendingChanges {
         return FailedCheckNotes.due(view.snapshot())
                 .or(() -> Restart.due(view))
                 .or(() -> RestartInPlace.due(view))
-                .or(() -> withoutFinishedRule(view).map(it -> ForcedMigrations.withoutEnded(view, it)))
+                .or(() ->
+                        withoutFinishedRule(view)
+                                .map(it -> ForcedMigrations.withoutEnded(view, it)))
                 .or(() -> withoutFinishedRefill(view))
                 .or(() -> ForcedMigrations.due(view))
                 .or(() -> MaintenanceRun.due(view))

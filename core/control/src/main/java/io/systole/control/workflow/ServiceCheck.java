@@ -154,7 +154,9 @@ public record ServiceCheck(String spec, Duration timeout) {
                                                 it -> it.attribute("name", "").equals("start"),
                                                 newStart,
                                                 it ->
-                                                        it != newStart && present.compareTo(needed) >= 0
+                                                        it != newStart
+                                                                        && present.compareTo(needed)
+                                                                                >= 0
                                                                 ? it
                                                                 : it.with("timeout", timeout))));
     }

@@ -10,9 +10,12 @@ import java.util.List;
 public final class XenPollSchedule {
     /// How long polls are frequent after a failed migration or a changed result.
     private static final Duration ALERT_DURATION = Duration.ofMinutes(1);
+
     private static final Duration WHILE_ALERT = Duration.ofSeconds(1);
+
     /// The interval while any host reports a domain.
     private static final Duration WHILE_REPORTED = Duration.ofSeconds(10);
+
     private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 
     /// The pause is at least this many times as long as the last poll, to spare a slow host.

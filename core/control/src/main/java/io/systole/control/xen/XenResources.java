@@ -20,6 +20,7 @@ import java.util.Optional;
 /// says nothing about its guest on another host.
 public final class XenResources {
     private static final String AGENT = "Xen";
+
     /// The status flags of a resource on which the cluster may not act.
     private static final List<String> LEFT_ALONE = List.of("blocked", "maintenance", "unmanaged");
 

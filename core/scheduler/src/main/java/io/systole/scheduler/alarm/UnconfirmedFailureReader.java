@@ -40,6 +40,7 @@ public final class UnconfirmedFailureReader {
     private final String name;
     private final MonitorHistory history;
     private final int expectedExitCode;
+
     /// The monitors of the present role that are repeated. If [#isRepeated] accepts none of them, the list has them all.
     private final List<Interval> monitors;
 

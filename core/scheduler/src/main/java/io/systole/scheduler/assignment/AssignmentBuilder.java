@@ -46,10 +46,13 @@ final class AssignmentBuilder implements PromotionBuilder {
     private final NodeLoads loads;
     private final NodeOrder order;
     private final NodeScores[] scores;
+
     /// The resources whose placement is decided, even if the decision is that they get no node.
     private final BitSet assigned = new BitSet();
+
     /// The resources that are being placed, between [#begin] and [#end]. This breaks loops of colocations.
     private final BitSet inAssignment = new BitSet();
+
     private final BitSet managed = new BitSet();
     private final BitSet blocked = new BitSet();
     private final @Nullable Node[] nodes;

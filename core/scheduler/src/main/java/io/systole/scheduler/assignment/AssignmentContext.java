@@ -35,8 +35,10 @@ final class AssignmentContext {
     final DependentPreferences preferences;
     final ColocationScores colocationScores;
     final PromotionScores promotionScores;
+
     /// Whether any host has reported that it can't run some VM. If none has, the search for a better host is skipped.
     final boolean hasUnfitHosts;
+
     private final BitSet choosingRoles = new BitSet();
     final Rebalancing rebalancing;
     final PreferenceOnlyMoves preferenceOnlyMoves;

@@ -17,6 +17,7 @@ final class CloneAssigner {
     private final AssignmentContext context;
     private final AssignmentBuilder builder;
     private final InstanceAssigner instances;
+
     /// The clones whose promotion scores have been added, which must happen only once.
     private final BitSet withPromotionScores = new BitSet();
 

@@ -100,7 +100,8 @@ final class PreferenceOnlyMoves {
         together.addAll(promoted.primitives());
         if (spared.isEmpty()
                 || context.inventory.nodes().stream()
-                        .anyMatch(node -> builder.isUsable(node) && hasForcingLocation(together, home, node)))
+                        .anyMatch(node ->
+                                builder.isUsable(node) && hasForcingLocation(together, home, node)))
             return false;
         recordSkipped(together, home, new SkippedMove(spared.get(), target, spared.get()));
         return true;

@@ -15,6 +15,7 @@ import java.util.Optional;
 /// case for instances of a clone with notifications.
 final class OccupiedTarget implements TargetRule {
     private final Situation situation;
+
     /// The arrivals that must wait for other resources, the residents, to leave the target. Empty unless a node is being
     /// evacuated.
     private final List<Deadlock.Conflict> conflicts;

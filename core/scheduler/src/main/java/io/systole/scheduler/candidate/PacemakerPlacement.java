@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 public final class PacemakerPlacement {
     private final Situation situation;
     private final ConstraintIndex constraints;
+
     /// The first placement of `continuity`.
     private final Assignment own;
 
@@ -61,7 +62,9 @@ public final class PacemakerPlacement {
                                             ::add));
         for (Resource top : own.topLevel())
             if (top instanceof Clone clone && !clone.isUnique()) readInstances(clone, byName);
-            else top.forEachPrimitive(it -> adoptIfAllowed(it, nodesOf(it, byName).stream().findFirst()));
+            else
+                top.forEachPrimitive(
+                        it -> adoptIfAllowed(it, nodesOf(it, byName).stream().findFirst()));
     }
 
     private static List<Node> nodesOf(Primitive resource, Map<String, List<Node>> byName) {
@@ -84,7 +87,8 @@ public final class PacemakerPlacement {
                     kept.containsKey(instance) || left.isEmpty()
                             ? Optional.ofNullable(kept.get(instance))
                             : Optional.of(left.removeFirst());
-            instance.forEachPrimitive(it -> adoptIfAllowed(it, node.filter(nodesOf(it, byName)::contains)));
+            instance.forEachPrimitive(
+                    it -> adoptIfAllowed(it, node.filter(nodesOf(it, byName)::contains)));
         }
     }
 
@@ -133,7 +137,8 @@ public final class PacemakerPlacement {
         var purpose = new DirectedMove.Spares(spared.getFirst(), isDown(spared.getFirst(), best));
         Holds forSpared = withDirectedMoves(own.holds(), withPrimaries(spared).stream(), purpose);
         Holds running =
-                withDirectedMoves(forSpared, nodes.keySet().stream().filter(this::keepsRunning), purpose);
+                withDirectedMoves(
+                        forSpared, nodes.keySet().stream().filter(this::keepsRunning), purpose);
         Holds all =
                 withDirectedMoves(running, nodes.keySet().stream(), purpose)
                         .with(List.of(), bansForUnplaced(purpose));

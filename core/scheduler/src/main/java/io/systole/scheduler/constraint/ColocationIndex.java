@@ -17,6 +17,7 @@ final class ColocationIndex {
                     .thenComparing(Comparator.comparingInt(Resource::kindRank).reversed())
                     .thenComparing(Comparator.comparing(ColocationIndex::isPromotable).reversed())
                     .thenComparing(Resource::id);
+
     static final Comparator<Colocation> BY_PRIMARY =
             Comparator.comparing(Colocation::primary, BY_IMPORTANCE);
     static final Comparator<Colocation> BY_DEPENDENT =
@@ -24,6 +25,7 @@ final class ColocationIndex {
 
     /// By resource index, the colocations in which that resource is the dependent ("this resource with another").
     private final List<List<Colocation>> thisWith;
+
     /// By resource index, the colocations in which that resource is the primary ("another resource with this one").
     private final List<List<Colocation>> withThis;
 

@@ -96,6 +96,7 @@ public final class ColocationPartners {
         private final Side side;
         private final Resource subject;
         private List<Colocation> found = List.of();
+
         /// Whether `found` may still be a list of the index, which must be copied before it is changed.
         private boolean needsCopy = true;
 

@@ -26,11 +26,13 @@ public final class ConstraintIndex {
     record Link(String id, Resource first, Resource then) {}
 
     private final Constraints constraints;
+
     /// The mandatory, symmetric orderings, by their `then` resource. Only these make one resource need another.
     private final Map<Resource, List<Link>> mandatoryByThen = new HashMap<>();
 
     /// The other orderings, by their `then` resource. The inverses of mandatory orderings are in neither map.
     private final Map<Resource, List<Link>> othersByThen = new HashMap<>();
+
     private final Map<String, ConstraintDefinition> definitions = new HashMap<>();
 
     public ConstraintIndex(Inventory inventory, Constraints constraints) {

@@ -119,7 +119,13 @@ final class OrderReader {
                 instances.add(new Event(instance, firstTask));
             String pseudoAction = "clone-one-or-more:" + definition.id();
             found.accept(
-                    new AtLeast(definition.id(), pseudoAction, minimum, instances, List.of(last), force));
+                    new AtLeast(
+                            definition.id(),
+                            pseudoAction,
+                            minimum,
+                            instances,
+                            List.of(last),
+                            force));
         } else {
             found.accept(new Pair(definition.id(), new Event(first.get(), firstTask), last, force));
         }
@@ -188,7 +194,8 @@ final class OrderReader {
             for (ResourceSet set : sets) {
                 if (!readInside(set)) return;
                 if (before != null && !orderSets(before, set, Direction.FORWARD)) return;
-                if (before != null && symmetric && !orderSets(set, before, Direction.INVERSE)) return;
+                if (before != null && symmetric && !orderSets(set, before, Direction.INVERSE))
+                    return;
                 before = set;
             }
         }

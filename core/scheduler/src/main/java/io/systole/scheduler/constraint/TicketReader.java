@@ -87,7 +87,8 @@ final class TicketReader {
         if (possession == Possession.GRANTED) return;
         if (role == Role.PROMOTED) unpromotable.putIfAbsent(resource, ticket);
         LossPolicy policy = policyOf(definition, role);
-        resource.forEachPrimitive(primitive -> applyLoss(primitive, ticket, role, policy, possession));
+        resource.forEachPrimitive(
+                primitive -> applyLoss(primitive, ticket, role, policy, possession));
     }
 
     private Possession possessionOf(String ticket) {

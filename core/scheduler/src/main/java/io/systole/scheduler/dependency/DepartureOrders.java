@@ -87,7 +87,8 @@ record DepartureOrders(
             // stopped, for example because it is the same instance.
             boolean lacksOverlap =
                     startsAfterOthers
-                            || (usedOnTarget.contains(server) && !handover.startsBeforeStop(server));
+                            || (usedOnTarget.contains(server)
+                                    && !handover.startsBeforeStop(server));
             // Instances on other nodes stay up and serve the dependant, so this one need not wait.
             if (lacksOverlap && servedBy == ServedBy.OTHER_NODES) continue;
             // If the instance migrates away, too, it leaves only after the dependant has arrived.
@@ -120,7 +121,8 @@ record DepartureOrders(
     private boolean startsAfterOthers(Event supplier, Set<Primitive> usedOnTarget) {
         if (!(supplier.resource() instanceof Clone clone) || handover.needsNoSequence(clone))
             return false;
-        for (Primitive server : usedOnTarget) if (!serving.isUp(server, supplier.task())) return true;
+        for (Primitive server : usedOnTarget)
+            if (!serving.isUp(server, supplier.task())) return true;
         return false;
     }
 }

@@ -78,7 +78,8 @@ final class MinimumOrders {
                 // The instances restart in turn, so the dependant's start has to wait for an
                 // instance that stays up.
                 if (ordering.force() == Force.MANDATORY
-                        && movesByRestart((Primitive) dependant.resource())) behindGate.add(dependant);
+                        && movesByRestart((Primitive) dependant.resource()))
+                    behindGate.add(dependant);
             }
         }
         if (needsRollingRestart) rollingRestart.add(ordering);

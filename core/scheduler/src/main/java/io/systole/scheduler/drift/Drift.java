@@ -44,7 +44,8 @@ public final class Drift {
             if (difference instanceof Difference.Replaced
                     || difference instanceof Difference.Inconclusive)
                 replaced.add(difference.resource());
-            if (difference instanceof Difference.CheckNeeded) awaitingChangeMonitor.add(difference.resource());
+            if (difference instanceof Difference.CheckNeeded)
+                awaitingChangeMonitor.add(difference.resource());
         }
     }
 

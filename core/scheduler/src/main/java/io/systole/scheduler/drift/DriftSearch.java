@@ -38,7 +38,8 @@ final class DriftSearch {
         this.comparison = comparison;
         this.keptChanges = new KeptChanges(situation);
         this.parsedHistories = new IdentityHashMap<>(situation.histories().size());
-        for (OperationHistory history : situation.histories()) parsedHistories.put(history.record(), history);
+        for (OperationHistory history : situation.histories())
+            parsedHistories.put(history.record(), history);
     }
 
     List<Difference> differences() {
@@ -99,7 +100,8 @@ final class DriftSearch {
         var agent = history.agent();
         for (Primitive resource : situation.knownAs(history.id())) {
             if (resource.isRemoved()) {
-                boolean isAnonymousInstance = resource.top() instanceof Clone clone && !clone.isUnique();
+                boolean isAnonymousInstance =
+                        resource.top() instanceof Clone clone && !clone.isUnique();
                 if (!isAnonymousInstance) cleanUp(resource, node);
                 continue;
             }

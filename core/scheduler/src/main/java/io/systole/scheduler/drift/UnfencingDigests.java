@@ -16,6 +16,7 @@ public final class UnfencingDigests {
 
     /// The node attributes that hold the digests of the last unfencing: of all parameters, and of all but secrets.
     private static final String ALL = "#digests-all";
+
     private static final String SECURE = "#digests-secure";
 
     /// The digests that are recorded on the node when it is unfenced.

@@ -44,7 +44,10 @@ public final class CauseOutline {
                                 Comparator.comparing((Integer it) -> lines.get(it).isLink())
                                         .thenComparing(it -> lines.get(it).depth() > 1));
         var kept =
-                Stream.concat(Stream.of(0, firstLeaf), byImportance).distinct().limit(MAX_LINES).toList();
+                Stream.concat(Stream.of(0, firstLeaf), byImportance)
+                        .distinct()
+                        .limit(MAX_LINES)
+                        .toList();
         var outline = new ArrayList<Line>();
         // Holds the depths of the current line's kept ancestors. Their number is its new depth.
         var keptAbove = new ArrayDeque<Integer>();

@@ -58,6 +58,7 @@ final class CauseSearch {
     private final StayCauses stays;
     private final int maxDepth;
     private final Set<Query> seenQueries = new HashSet<>();
+
     /// The queries that are being answered, the outermost first. Its size is 1 for the resource that the user has asked
     /// about.
     private final List<Query> path = new ArrayList<>();
@@ -193,7 +194,12 @@ final class CauseSearch {
                         ? swapCauses(it)
                         : List.of();
         if (!swap.isEmpty()) return swap;
-        var why = runQuery(Topic.HOLD, primitive, Optional.empty(), () -> causesOfFixedPlacement(hold));
+        var why =
+                runQuery(
+                        Topic.HOLD,
+                        primitive,
+                        Optional.empty(),
+                        () -> causesOfFixedPlacement(hold));
         return List.of(kept(hold, why));
     }
 
@@ -378,7 +384,8 @@ final class CauseSearch {
         var selfOrdering = ResourceLink.order(primitive, primitive, decided.index);
         // As a last resort, the resource may be ordered after itself.
         if (outcome.isStuck() && found.isEmpty() && selfOrdering.isPresent())
-            found.add(new Reason.WaitsInVain(outcome.name(), outcome.name(), selfOrdering).asLeaf());
+            found.add(
+                    new Reason.WaitsInVain(outcome.name(), outcome.name(), selfOrdering).asLeaf());
         if (outcome.is(Verb.MOVE) && !outcome.isStuck()) found.addAll(notLive(primitive));
         return found;
     }

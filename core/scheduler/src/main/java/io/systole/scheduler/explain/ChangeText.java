@@ -11,14 +11,18 @@ final class ChangeText {
 
     /// Returns a whole sentence, such as "web migrates live from xen1 to xen2: it keeps running."
     static String render(Outcome outcome) {
-        if (outcome.change().isEmpty() && outcome.before().isEmpty() && !outcome.name().equals(outcome.resource()))
+        if (outcome.change().isEmpty()
+                && outcome.before().isEmpty()
+                && !outcome.name().equals(outcome.resource()))
             return "An instance of " + outcome.clause() + ".";
         if (outcome.change().isEmpty())
             return "Nothing happens to " + outcome.name() + ": it " + predicate(outcome) + ".";
         if (outcome.isStuck()) return outcome.clause() + ".";
-        if (outcome.is(Verb.MIGRATE) || outcome.is(Verb.RELOAD)) return outcome.clause() + ": it keeps running.";
+        if (outcome.is(Verb.MIGRATE) || outcome.is(Verb.RELOAD))
+            return outcome.clause() + ": it keeps running.";
         return outcome.clause()
-                + ((outcome.is(Verb.RESTART) || outcome.is(Verb.RECOVER)) && outcome.before().size() < 2
+                + ((outcome.is(Verb.RESTART) || outcome.is(Verb.RECOVER))
+                                && outcome.before().size() < 2
                         ? ": it is stopped and started again."
                         : ".");
     }

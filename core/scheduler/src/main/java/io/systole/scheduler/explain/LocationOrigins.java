@@ -30,8 +30,10 @@ import java.util.function.Function;
 final class LocationOrigins {
     /// The meta-attribute in which a command stores the operator's `--reason`.
     static final String NOTE = "systole-reason";
+
     /// The prefix of the ids of the constraints that DRBD's fence handler creates.
     private static final String DRBD = "drbd-fence-by-handler";
+
     private static final String HEALTH = "#health";
 
     private final Inventory inventory;
@@ -187,7 +189,8 @@ final class LocationOrigins {
         var others = new LinkedHashSet<String>();
         for (Node other : inventory.nodes()) other.attribute(name).ifPresent(others::add);
         others.add(valueInRule);
-        LenientParser.integer(valueInRule).ifPresent(number -> others.add(Long.toString(number + 1)));
+        LenientParser.integer(valueInRule)
+                .ifPresent(number -> others.add(Long.toString(number + 1)));
         node.attribute(name).ifPresent(others::remove);
         var found =
                 new Reason.Attribute(

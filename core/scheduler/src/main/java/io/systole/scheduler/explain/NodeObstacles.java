@@ -158,14 +158,16 @@ final class NodeObstacles {
                     List.of(new Reason.LockedElsewhere(name, new NodeName(part.by())).asLeaf());
             case NOT_NAMED -> confined(resource, node);
             case CAPACITY -> List.of(new RoomCauses(decided).of(resource, node));
-            case COLOCATION, PARTNER -> isNodeUsable ? colocationCauses(resource, node, banned) : List.of();
+            case COLOCATION, PARTNER ->
+                    isNodeUsable ? colocationCauses(resource, node, banned) : List.of();
             case HOLD -> isNodeUsable ? replanningBanCauses(resource, node, banned) : List.of();
             case INSTANCE -> isNodeUsable ? instanceLimitCauses(resource, node) : List.of();
             case NOT_FOR_REMOTE_NODES, BUNDLE ->
                     List.of(
                             new Reason.NoNodeForIt(name, node.name(), node.isInsideBundle())
                                     .asLeaf());
-            case NODE, STICKINESS, KEPT, PROMOTION -> isNodeUsable ? List.of(banned.asLeaf()) : List.of();
+            case NODE, STICKINESS, KEPT, PROMOTION ->
+                    isNodeUsable ? List.of(banned.asLeaf()) : List.of();
         };
     }
 
@@ -366,14 +368,25 @@ final class NodeObstacles {
             var why = new ArrayList<>(originsOfPoints(primitive, partsThere, other));
             why.addAll(
                     origins
-                            .of(partsHere.stream().filter(it -> isInferior(it, partsThere)).toList(), node)
+                            .of(
+                                    partsHere.stream()
+                                            .filter(it -> isInferior(it, partsThere))
+                                            .toList(),
+                                    node)
                             .stream()
                             .filter(it ->
                                     it.reason() instanceof Reason.Rule
                                             || it.reason() instanceof Reason.Attribute)
                             .toList());
             return Optional.of(
-                    new Reason.Outweighed(name, node.name(), other.name(), here, there, partsHere, partsThere)
+                    new Reason.Outweighed(
+                                    name,
+                                    node.name(),
+                                    other.name(),
+                                    here,
+                                    there,
+                                    partsHere,
+                                    partsThere)
                             .causedBy(why));
         }
         if (hasOtherObstacle || scores.of(node).isMinusInfinity()) return Optional.empty();
@@ -394,7 +407,10 @@ final class NodeObstacles {
         boolean isBoundByStickiness =
                 by == Reason.TieBreak.STAYS
                         && Score.of(primitive.options().stickiness()).isInfinity();
-        List<Cause> why = isBoundByStickiness ? OwnCauses.setting(primitive, "resource-stickiness") : List.of();
+        List<Cause> why =
+                isBoundByStickiness
+                        ? OwnCauses.setting(primitive, "resource-stickiness")
+                        : List.of();
         return Optional.of(
                 new Reason.Tied(name, node.name(), other.name(), there, by).causedBy(why));
     }

@@ -15,6 +15,7 @@ import java.util.List;
 /// @param points what it adds to the score; −INFINITY is a ban
 public record ScorePart(Kind kind, String by, Score points) {
     static final String HEALTH = "node-health";
+
     /// The id of the implied colocation between the members of a group. The ids of implied constraints begin with `#`.
     private static final String GROUP = "#group-members";
 

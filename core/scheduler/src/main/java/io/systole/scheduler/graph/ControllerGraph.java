@@ -66,7 +66,8 @@ public final class ControllerGraph {
         header.put("transition_id", Integer.toString(transition));
         // The name of `fencing-timeout` until Pacemaker 3.0.1.
         header.put("stonith-timeout", header.getOrDefault("fencing-timeout", "60s"));
-        for (Step step : graph.stepsById().values()) numbersWithNotes.put(step.id(), step.idWithNotes());
+        for (Step step : graph.stepsById().values())
+            numbersWithNotes.put(step.id(), step.idWithNotes());
         List<Synapse> synapses = graph.synapses().stream().map(this::translate).toList();
         return new TransitionGraph(
                 header, synapses, graph.hopeless().stream().map(this::translate).toList());

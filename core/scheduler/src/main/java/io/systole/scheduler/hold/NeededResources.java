@@ -175,7 +175,8 @@ final class NeededResources {
         long moving =
                 leaving.stream()
                         .filter(it ->
-                                partsUp(it, false).stream().allMatch(part -> isPlanned(part, Task.START)))
+                                partsUp(it, false).stream()
+                                        .allMatch(part -> isPlanned(part, Task.START)))
                         .count();
         return lacking <= 0 || moving > lacking
                 ? List.of()

@@ -46,7 +46,8 @@ record NodeShutdowns(Situation situation) {
         }
         if (stuck.isEmpty()) return List.of();
         var everywhere = bansOnAllNodes(stuck);
-        var onLeavingNodes = everywhere.stream().filter(it -> situation.of(it.node()).shuttingDown());
+        var onLeavingNodes =
+                everywhere.stream().filter(it -> situation.of(it.node()).shuttingDown());
         return Stream.of(everywhere, onLeavingNodes.toList())
                 .map(bans -> holds.without(stuck).with(List.of(), bans))
                 .toList();
@@ -105,8 +106,9 @@ record NodeShutdowns(Situation situation) {
                             || !activity.migrations().avoided().isEmpty();
             boolean isLongLasting = state.isOutOfSight() || state instanceof MigrationState.GivenUp;
             if (hasUnfinishedWork
-                    && (!isLongLasting || activity.active().contains(node) || state.isStrayOn(node)))
-                return true;
+                    && (!isLongLasting
+                            || activity.active().contains(node)
+                            || state.isStrayOn(node))) return true;
         }
         return false;
     }

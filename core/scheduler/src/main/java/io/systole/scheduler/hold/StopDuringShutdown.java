@@ -22,7 +22,8 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
         boolean isAssignedToLeavingNode =
                 review.situation().of(from).shuttingDown()
                         && review.assignment().node(resource).filter(from::equals).isPresent();
-        if (!isAssignedToLeavingNode || !review.running().canBeHeld(resource)) return Optional.empty();
+        if (!isAssignedToLeavingNode || !review.running().canBeHeld(resource))
+            return Optional.empty();
         return strength(interruption)
                 .flatMap(strength ->
                         reasonToWait(review.situation().of(resource))

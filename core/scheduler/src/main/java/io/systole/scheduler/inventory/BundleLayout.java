@@ -39,7 +39,8 @@ record BundleLayout(
         var container = definition.container();
         var network = definition.network().orElse(Map.of());
         var replicas = BundleReplicas.of(container, network);
-        int configuredPerHost = LenientParser.atLeast(container.getOrDefault("replicas-per-host", "1"), 1);
+        int configuredPerHost =
+                LenientParser.atLeast(container.getOrDefault("replicas-per-host", "1"), 1);
         var first = Optional.ofNullable(network.get("ip-range-start"));
         var controlPort = Optional.ofNullable(network.get("control-port"));
         // Without addresses of their own, two replicas on one host would need the same control

@@ -71,7 +71,9 @@ final class ClusterOptionsReader {
             case "ignore" -> NoQuorum.IGNORE;
             case "demote" -> NoQuorum.DEMOTE;
             case "fence", "suicide" ->
-                    fencing && (cib.hasQuorum() || hasLostQuorum()) ? NoQuorum.FENCE : NoQuorum.STOP;
+                    fencing && (cib.hasQuorum() || hasLostQuorum())
+                            ? NoQuorum.FENCE
+                            : NoQuorum.STOP;
             default -> NoQuorum.STOP;
         };
     }

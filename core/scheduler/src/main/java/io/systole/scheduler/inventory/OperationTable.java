@@ -227,7 +227,8 @@ final class OperationTable {
         RuleDateParser.parse(origin, context.now())
                 .ifPresent(from -> {
                     long seconds = Math.max(interval.millis() / 1000, 1);
-                    long sinceLastRun = (context.now().getEpochSecond() - from.getEpochSecond()) % seconds;
+                    long sinceLastRun =
+                            (context.now().getEpochSecond() - from.getEpochSecond()) % seconds;
                     long wait = sinceLastRun <= 0 ? -sinceLastRun : seconds - sinceLastRun;
                     table.put("start-delay", Long.toString(wait * 1000));
                 });

@@ -42,7 +42,10 @@ final class Parameters {
             var nodeContext = node.map(it -> context.onNode(it.attributes())).orElse(context);
             table =
                     Collections.unmodifiableMap(
-                            evaluate(resource.definition(), resource.parent().orElse(null), nodeContext));
+                            evaluate(
+                                    resource.definition(),
+                                    resource.parent().orElse(null),
+                                    nodeContext));
             known.tables.set(slot, table);
         }
         return table;

@@ -47,7 +47,9 @@ final class EvidenceRules {
 
     /// The bounds of the pause between two rounds of probes while libvirt may still be copying.
     private static final long SHORTEST_PAUSE_SECONDS = 5;
+
     private static final long LONGEST_PAUSE_SECONDS = 60;
+
     /// How long to wait for `systoled` to report the error of a failed migration.
     private static final long REPORT_SECONDS = 15;
 

@@ -17,6 +17,7 @@ final class NodeReport {
     private final RecordedMigration attempt;
     private final String host;
     private final List<HistoryEntry> entries;
+
     /// This node's own record of the attempt: the attempt's entry or, on the source, the matching `migrate_to`.
     private final Optional<HistoryEntry> ownEntry;
 

@@ -63,7 +63,8 @@ public final class UncertainMigrations {
     public boolean isOutdated(MigratedResource subject, HistoryEntry entry, String host) {
         return status.migrations(subject.name()).stream()
                 .filter(it -> it.entry() == entry && it.host().equals(host) && !isUntraceable(it))
-                .anyMatch(it -> it.hasFailed() || (isSuccessfulDeparture(it) && isOver(it, subject)));
+                .anyMatch(
+                        it -> it.hasFailed() || (isSuccessfulDeparture(it) && isOver(it, subject)));
     }
 
     /// Returns the sources and targets of uncertain migrations that have left the cluster while the resource may have run on
@@ -144,7 +145,9 @@ public final class UncertainMigrations {
                     && (latest == null
                             || latest.entry().lastChange() <= attempt.entry().lastChange()))
                 latest = attempt;
-        return latest == null ? leftoverOfEarlierMigration(attempts, subject) : decide(latest, subject, resource);
+        return latest == null
+                ? leftoverOfEarlierMigration(attempts, subject)
+                : decide(latest, subject, resource);
     }
 
     /// Handles a resource that has left the source, and has since migrated again or been started. Its arrival was never recorded.
@@ -152,7 +155,9 @@ public final class UncertainMigrations {
     private Optional<MigrationConclusion> leftoverOfEarlierMigration(
             List<RecordedMigration> attempts, MigratedResource subject) {
         return attempts.stream()
-                .filter(it -> isSuccessfulDeparture(it) && !nodeReport(it, it.source(), subject).hasNewerResult())
+                .filter(it ->
+                        isSuccessfulDeparture(it)
+                                && !nodeReport(it, it.source(), subject).hasNewerResult())
                 .filter(it ->
                         isSuperseded(it, subject) || hasArrivedFromTarget(it, attempts, subject))
                 .flatMap(it -> inventoryBuilder.node(it.source()).stream())

@@ -24,8 +24,10 @@ import java.util.stream.Stream;
 /// and its place in a group. `on-move=keep` removes a need, unless it is a colocation with a clone.
 public final class Needs {
     private final Constraints constraints;
+
     /// The orderings between two starts or promotions, by the resource that comes second.
     private final Map<Resource, List<Ordering.Pair>> byThen = new HashMap<>();
+
     private final List<Ordering.AtLeast> minimumOrderings = new ArrayList<>();
     private final Map<Primitive, List<Need>> cache = new HashMap<>();
 

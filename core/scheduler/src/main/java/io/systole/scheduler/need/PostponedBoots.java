@@ -32,13 +32,15 @@ public final class PostponedBoots {
         var postponed = new HashSet<Primitive>();
         var notStoppable = new ArrayDeque<Primitive>();
         for (Resource resource : situation.inventory().all()) {
-            if (!(resource instanceof Primitive dependant) || !situation.of(dependant).isActive()) continue;
+            if (!(resource instanceof Primitive dependant) || !situation.of(dependant).isActive())
+                continue;
             if (cannotBeStoppedYet(situation.of(dependant))) notStoppable.add(dependant);
             if (!dependant.isMigratable() || situation.of(dependant).failed()) continue;
             for (Need need : needs.of(dependant))
                 if (need.restartsAfterBoot()
                         && need.down(situation).stream().anyMatch(isProbed)
-                        && !isStopped.test(dependant, situation.currentNode(dependant).orElseThrow()))
+                        && !isStopped.test(
+                                dependant, situation.currentNode(dependant).orElseThrow()))
                     postponed.addAll(need.down(situation));
         }
         // A running dependency of such a resource can't be stopped yet either, so the boots of its

@@ -35,6 +35,7 @@ final class NotificationContent {
     /// The instances by their role (`active`, `inactive`, `promoted` …) and by the task planned for them (`start`, `stop`
     /// …).
     private final Map<String, List<Entry>> lists = new LinkedHashMap<>();
+
     private final Situation situation;
     private final Assignment assignment;
     private final Clone clone;

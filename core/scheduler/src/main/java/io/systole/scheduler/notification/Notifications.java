@@ -21,6 +21,7 @@ public final class Notifications {
     /// The priority of steps that the controller begins even in an aborted transition. With it, instances are still
     /// notified of an operation that has already happened.
     private static final int INFINITY = 1_000_000;
+
     private static final List<TaskName> TASKS = List.of(Task.START, Task.STOP);
     private static final List<TaskName> ROLE_TASKS =
             List.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE);

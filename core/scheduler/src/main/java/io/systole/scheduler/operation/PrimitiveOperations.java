@@ -39,6 +39,7 @@ final class PrimitiveOperations {
     private final Optional<Node> current;
     private final Optional<Node> assigned;
     private final MoveKind move;
+
     /// Whether the resource is active on several nodes and has `multiple-active=stop_unexpected`. It then keeps running on
     /// its assigned node, the *expected* one, and is stopped on all others.
     private final boolean stopsOnlyUnexpected;
@@ -225,7 +226,8 @@ final class PrimitiveOperations {
                             target.isPresent() ? Necessity.REQUIRED : need);
             fenceIfUnreachable(stop);
             if (assigned.isEmpty()) stop.setReason(ActionReason.Own.NO_NODE);
-            else if (restarting && stopsOnlyUnexpected) stop.setReason(ActionReason.Own.ACTIVE_TWICE);
+            else if (restarting && stopsOnlyUnexpected)
+                stop.setReason(ActionReason.Own.ACTIVE_TWICE);
             if (!planning.assignment().isManaged(resource)) stop.setRunnable(false);
             planning.fencingRequests().unfenceAfter(stop);
         }

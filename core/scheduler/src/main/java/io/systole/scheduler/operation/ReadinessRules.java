@@ -16,6 +16,7 @@ import java.util.Optional;
 public final class ReadinessRules implements Readiness {
     private static final Verdict IMPOSSIBLE = new Verdict.Blocked(Optional.empty());
     private static final Verdict READY = new Verdict.Ready(false);
+
     /// Also erases the action's reason, as Pacemaker does for actions that need no quorum.
     private static final Verdict READY_WITHOUT_REASON = new Verdict.Ready(true);
 

@@ -116,7 +116,8 @@ final class InterleavedOrders {
 
     /// Returns the instance of `collective` on the node of `instance`. If `instance` has no single node, its allowed nodes
     /// are tried, the best first.
-    private Optional<Resource> findPartner(Resource collective, Resource instance, boolean current) {
+    private Optional<Resource> findPartner(
+            Resource collective, Resource instance, boolean current) {
         var candidates = instances(collective);
         var node = nodeOf(instance, current);
         if (node.isPresent()) return instanceOn(node.get(), candidates, current);

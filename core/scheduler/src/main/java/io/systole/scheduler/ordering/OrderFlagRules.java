@@ -64,8 +64,10 @@ final class OrderFlagRules {
     private final Situation situation;
     private final Assignment assignment;
     private final EffectiveAction.Calculator calculator;
+
     /// Applies all relations of an action again, after something has changed.
     private final Consumer<Action> update;
+
     private final InterleavedOrders interleaving;
     private final PairRules rules;
 
@@ -98,11 +100,15 @@ final class OrderFlagRules {
         private final Relation relation;
         private final Action first;
         private final Action then;
+
         /// The properties that `first` counts as having. For a group, clone or bundle they are derived from its children.
         private final EffectiveAction seenFirst;
+
         private final EffectiveAction seenThen;
+
         /// If present, only the members and instances of `then` on this node are affected.
         private Optional<Node> node;
+
         private boolean firstChanged;
         private boolean thenChanged;
 
@@ -212,8 +218,10 @@ final class OrderFlagRules {
                             || relation.has(OrderFlag.LEAVES_FIRST)
                             || relation.has(OrderFlag.RESTART_PAIR);
             if (relation.has(OrderFlag.LEAVES_FIRST) && then.isMigratable()) return;
-            if (!needsStop || !first.is(Task.STOP) || first.isRunnable() || first.resource().isEmpty())
-                return;
+            if (!needsStop
+                    || !first.is(Task.STOP)
+                    || first.isRunnable()
+                    || first.resource().isEmpty()) return;
             Resource resource = first.resource().get();
             if (assignment.isManaged(resource) || !assignment.isBlocked(resource)) return;
             // A resource in doubt is blocked only until it is found, so its own actions stay

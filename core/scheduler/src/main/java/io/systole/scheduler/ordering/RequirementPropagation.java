@@ -185,7 +185,9 @@ final class RequirementPropagation {
         if (!complete || first.key().contains("_notify_")) return first;
         boolean notifies =
                 firstResource.options().notifies()
-                        && (firstResource instanceof Clone || firstResource instanceof Bundle || firstResource.isBundled());
+                        && (firstResource instanceof Clone
+                                || firstResource instanceof Bundle
+                                || firstResource.isBundled());
         if (notifies) {
             String key = firstResource.id() + "_confirmed-post_notify_" + task + "_0";
             return draft.named(firstResource, key).orElse(first);

@@ -36,10 +36,13 @@ final class DirectCauses {
 
     /// The resources that a lost ticket bans from all nodes.
     private final Set<Resource> banned = new HashSet<>();
+
     /// The resources that are banned from a usable node, because a cheaper plan gives their place to another resource.
     private final Set<Resource> displaced = new HashSet<>();
+
     /// The resources whose changed definition calls for a restart or stop. That is the cause only if they keep their node.
     private final Set<Resource> changed = new HashSet<>();
+
     /// The resources with a new agent, or with parameters that name another guest. That is the cause even if they move.
     private final Set<Resource> replaced = new HashSet<>();
 

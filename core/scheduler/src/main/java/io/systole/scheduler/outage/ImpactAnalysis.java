@@ -36,8 +36,10 @@ public final class ImpactAnalysis {
     private final ConstraintIndex constraintIndex;
     private final DirectCauses directCauses;
     private final OutageCauses possibleCauses;
+
     /// The clone instances whose stop on a drained node is not reported as an outage.
     private final Set<Primitive> leaving;
+
     private final Assignment assignment;
     private final ActionPlan plan;
     private final Drift drift;
@@ -205,7 +207,10 @@ public final class ImpactAnalysis {
 
     /// Whether a failure or a request stops the resource, and not a drain or another resource.
     public boolean hasOwnCause(Primitive resource) {
-        return directCauses.of(resource).filter(it -> it != InterruptionCause.DRAIN_STOPS).isPresent();
+        return directCauses
+                .of(resource)
+                .filter(it -> it != InterruptionCause.DRAIN_STOPS)
+                .isPresent();
     }
 
     /// Returns the resources that may be responsible for what happens to this one, the most likely first.

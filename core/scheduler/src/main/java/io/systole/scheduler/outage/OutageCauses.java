@@ -83,7 +83,8 @@ final class OutageCauses {
                         .or(() -> inevitable(resource))
                         .or(() -> stoppedWithPrimary(List.of(resource), new HashSet<>()))
                         .or(() -> found)
-                        .orElseGet(() -> new Cause(directCauses.fallback(resource), List.of(resource)));
+                        .orElseGet(() ->
+                                new Cause(directCauses.fallback(resource), List.of(resource)));
         if (cause.isOwn() || !cause.kind().isForced()) return cause;
         Primitive next = cause.chain().get(1);
         boolean needless =
@@ -108,7 +109,8 @@ final class OutageCauses {
             if (first.top() instanceof Clone
                     || effects.interruption(first).isEmpty()
                     || isOneOfEnough(resource, first)) continue;
-            var cause = directCauses.of(first).map(kind -> new Cause(kind, List.of(resource, first)));
+            var cause =
+                    directCauses.of(first).map(kind -> new Cause(kind, List.of(resource, first)));
             if (cause.filter(found -> !mayBePrevented(found)).isPresent()) return cause;
         }
         return Optional.empty();
@@ -120,7 +122,8 @@ final class OutageCauses {
         Primitive last = chain.getLast();
         if (assignment.node(last).isPresent() || !seen.add(last)) return Optional.empty();
         var asked =
-                directCauses.of(last)
+                directCauses
+                        .of(last)
                         .filter(it ->
                                 it == InterruptionCause.DISABLED
                                         || it == InterruptionCause.TICKET_LOST);

@@ -86,7 +86,9 @@ final class PlanEffects {
         }
         boolean anyGone = remainingNodes.size() < activeNodes.size();
         boolean keepsRunning =
-                !remainingNodes.isEmpty() && !startsAgain && !losesMigrationSource(resource, remainingNodes);
+                !remainingNodes.isEmpty()
+                        && !startsAgain
+                        && !losesMigrationSource(resource, remainingNodes);
         if (!anyGone || keepsRunning) return Optional.empty();
         Node from = situation.currentNode(resource).orElse(activeNodes.iterator().next());
         return Optional.of(

@@ -41,7 +41,9 @@ public final class InstanceHandover {
         for (Resource at = part; at.parent().isPresent(); at = at.parent().get())
             if (at.parent().get() instanceof Clone clone)
                 return needsNoSequence(clone)
-                        && startingFirst.computeIfAbsent(clone, this::chooseStartingFirst).contains(at);
+                        && startingFirst
+                                .computeIfAbsent(clone, this::chooseStartingFirst)
+                                .contains(at);
         return false;
     }
 

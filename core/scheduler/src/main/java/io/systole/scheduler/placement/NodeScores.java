@@ -19,10 +19,13 @@ public final class NodeScores {
     private final @Nullable Score[] scores;
     private ResourceDiscovery @Nullable [] discovery;
     private int @Nullable [] counters;
+
     /// The head of the linked list of contributions. Copies share the earlier ones.
     private @Nullable ScoreContribution latest;
+
     /// The cached result of [#nodes()].
     private @Nullable List<Node> entered;
+
     private @Nullable List<Node> nonZeroNodes;
 
     /// @param nodes all nodes of the inventory, in natural name order

@@ -28,7 +28,8 @@ public record ColocatedMigrations(PlanDraft draft, Needs needs) {
         if (!(draft.moveOf(dependant) instanceof MoveKind.Live(var from, var to, _))) return;
         for (Need need : needs.of(dependant))
             if (need.kind() == Need.Kind.COLOCATION && !need.whenPromoted())
-                need.resource().forEachPrimitive(partner -> add(dependant, from, to, partner, need));
+                need.resource()
+                        .forEachPrimitive(partner -> add(dependant, from, to, partner, need));
     }
 
     private void add(Primitive dependant, Node from, Node to, Primitive partner, Need need) {

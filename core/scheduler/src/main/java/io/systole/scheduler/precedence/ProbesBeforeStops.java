@@ -29,7 +29,9 @@ public final class ProbesBeforeStops {
                     && !action.isMigratable())
                 action.node()
                         .ifPresent(node ->
-                                stopsByNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(action));
+                                stopsByNode
+                                        .computeIfAbsent(node, _ -> new ArrayList<>())
+                                        .add(action));
         for (Action probe : draft.actions()) {
             if (!probe.isProbe() || !(probe.resource().orElse(null) instanceof Primitive probed))
                 continue;
@@ -43,7 +45,9 @@ public final class ProbesBeforeStops {
             if (situation.of(probed).isActive()) continue;
             for (List<Action> onNode : stopsByNode.values())
                 for (Action stop : onNode)
-                    if (stop.primitive().filter(dependant -> isNeeded(probed, dependant, needs)).isPresent())
+                    if (stop.primitive()
+                            .filter(dependant -> isNeeded(probed, dependant, needs))
+                            .isPresent())
                         draft.relate(probe, stop, OrderFlag.PLAIN, OrderFlag.YIELDS);
         }
     }

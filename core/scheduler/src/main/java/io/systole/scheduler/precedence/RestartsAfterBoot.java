@@ -129,7 +129,8 @@ public final class RestartsAfterBoot {
     private void restart(Primitive dependant, List<Action> boots) {
         for (Action boot : boots) {
             for (Action stop :
-                    draft.actionsOn(dependant, Task.STOP, situation.of(dependant).active().getFirst()))
+                    draft.actionsOn(
+                            dependant, Task.STOP, situation.of(dependant).active().getFirst()))
                 draft.addRelation(stop, boot, OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS));
             for (Action start : draft.all(dependant, Task.START)) {
                 draft.addRelation(

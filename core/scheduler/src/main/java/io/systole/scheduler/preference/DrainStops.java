@@ -55,7 +55,9 @@ final class DrainStops {
         var latest = new HashMap<Primitive, Latest>();
         for (OperationHistory history : situation.histories()) {
             for (HistoryEntry entry : history.entries()) {
-                boolean counts = startsStopsOrMigrates(entry) && entry.status() == ExecutionStatus.DONE.code();
+                boolean counts =
+                        startsStopsOrMigrates(entry)
+                                && entry.status() == ExecutionStatus.DONE.code();
                 if (!counts) continue;
                 var known = latest.get(history.resource());
                 if (known == null || known.isEarlierThan(entry))

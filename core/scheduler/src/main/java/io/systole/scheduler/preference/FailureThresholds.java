@@ -35,7 +35,8 @@ final class FailureThresholds {
             boolean failures = builder.situation().hasFailCounts(node);
             for (Resource resource : builder.inventory().topLevel()) {
                 if (failures)
-                    resource.forEachPrimitive(primitive -> thresholds.banIfThresholdReached(primitive, node));
+                    resource.forEachPrimitive(
+                            primitive -> thresholds.banIfThresholdReached(primitive, node));
                 if (builder.isExclusive(resource)) banUnlessNamed(resource, node, builder);
             }
         }

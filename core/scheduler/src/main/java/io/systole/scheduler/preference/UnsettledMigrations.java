@@ -25,7 +25,8 @@ final class UnsettledMigrations {
                 banFailedTargets(primitive, activity, builder);
                 MigrationState state = activity.migration();
                 if (activity.migrations().decidesNode() && !state.isWaiting())
-                    confineTo(primitive, state.node().orElseThrow(), whyNotElsewhere(state), builder);
+                    confineTo(
+                            primitive, state.node().orElseThrow(), whyNotElsewhere(state), builder);
             });
     }
 

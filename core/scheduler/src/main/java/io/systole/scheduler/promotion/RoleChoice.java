@@ -46,6 +46,7 @@ public final class RoleChoice {
     private final PromotionBuilder builder;
     private final Constraints constraints;
     private final ColocationPartners partners;
+
     /// The priority of each instance for promotion. An instance with a negative one is not promoted.
     private final Map<Resource, Score> priorities = new HashMap<>();
 
@@ -196,7 +197,8 @@ public final class RoleChoice {
         }
         if (constraints.missingPromotionTicket(clone).isPresent())
             clone.forEachDownwards(this::banForMissingTicket);
-        for (Resource instance : builder.children(clone)) priorities.put(instance, finalPriority(instance));
+        for (Resource instance : builder.children(clone))
+            priorities.put(instance, finalPriority(instance));
         Comparator<Resource> order =
                 Comparator.comparing(this::promotionPriority)
                         .thenComparing(builder::currentRole)

@@ -44,7 +44,8 @@ public final class PostponedMigrations {
         // A requested move waits for work that may never end only until MAX_WAIT has passed.
         Optional<UrgentWork> workForRequests =
                 wasMigratingLately() ? anyWork : urgent.first(urgent.possiblyEndless());
-        Function<Primitive, Optional<UrgentWork>> work = vm -> isRequested(vm) ? workForRequests : anyWork;
+        Function<Primitive, Optional<UrgentWork>> work =
+                vm -> isRequested(vm) ? workForRequests : anyWork;
         Set<PlannedAction> needed = urgent.withInputs();
         var unneeded =
                 migrating.stream()

@@ -49,7 +49,8 @@ public final class PostponedRecoveries {
                     && plan.moves().get(dependant.index()) instanceof MoveKind.Live move
                     && move.resumed())
                 for (PlannedAction other : plan.chosen())
-                    if (disturbsArrival(other, dependant, move.to(), needs, restarts)) postponed.add(other);
+                    if (disturbsArrival(other, dependant, move.to(), needs, restarts))
+                        postponed.add(other);
         // The dependant can't be stopped. A dependency without quorum or its ticket stops anyway.
         for (PlannedAction action : plan.actions())
             if (action.resource().orElse(null) instanceof Primitive dependant
@@ -57,7 +58,8 @@ public final class PostponedRecoveries {
                 for (PlannedAction other : plan.chosen())
                     if (takesDownDependency(other, dependant, needs)
                             && other.node()
-                                    .filter(it -> action.isOn(it) || mayRunOn(it, dependant, situation))
+                                    .filter(it ->
+                                            action.isOn(it) || mayRunOn(it, dependant, situation))
                                     .isPresent()
                             && other.primitive().filter(running::mustStop).isEmpty())
                         postponed.add(other);
@@ -86,7 +88,8 @@ public final class PostponedRecoveries {
     }
 
     /// Whether the action stops or demotes a resource that `dependant` needs by an ordering.
-    private static boolean takesDownDependency(PlannedAction action, Primitive dependant, Needs needs) {
+    private static boolean takesDownDependency(
+            PlannedAction action, Primitive dependant, Needs needs) {
         return takesDown(action)
                 && needs.of(dependant).stream()
                         .filter(need -> need.kind() == Need.Kind.ORDERING && !need.whenPromoted())

@@ -157,7 +157,8 @@ public final class RecurringMonitors {
                     side(resource, Task.DEMOTE), side(monitor), OrderFlag.PLAIN, OrderFlag.GATE);
     }
 
-    private Optional<Action> existingAction(Primitive resource, OperationDefinition operation, Node node) {
+    private Optional<Action> existingAction(
+            Primitive resource, OperationDefinition operation, Node node) {
         var known = draft.actionsOn(resource, operation.task(), operation.interval(), node);
         return known.isEmpty() ? Optional.empty() : Optional.of(known.getFirst());
     }

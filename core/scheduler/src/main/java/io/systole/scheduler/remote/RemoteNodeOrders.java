@@ -188,7 +188,8 @@ public final class RemoteNodeOrders {
 
     /// Orders a probe, a cancellation or a similar action. If a probe is impossible, only fencing makes the node's state
     /// known.
-    private void orderOtherAction(Action action, Node node, Primitive connection, RemoteState state) {
+    private void orderOtherAction(
+            Action action, Node node, Primitive connection, RemoteState state) {
         if (state == RemoteState.FAILED && action.is(Task.MONITOR)) {
             requestFencing(node, FencingReason.OfNode.UNKNOWN_BEHIND_FAILED_CONNECTION);
         }

@@ -75,6 +75,7 @@ public final class OperationDigests {
 
     /// The parameters that count as secrets if no history entry lists them.
     private static final List<String> USUAL_SECRETS = List.of("passwd", "password", "user");
+
     private static final Set<String> FENCE_PARAMETERS =
             Set.of(
                     "provides",

@@ -45,10 +45,13 @@ final class ActivityBuilder {
     boolean startPending;
     boolean failureIgnored;
     boolean migratable;
+
     /// The resource kept running after a change of its parameters, and has not been started since.
     boolean keptAfterChange;
+
     /// The agent can't find the resource with its changed parameters.
     boolean missedAfterChange;
+
     Optional<InconclusiveChange> changeDoubt = Optional.empty();
 
     /// The resource is no longer configured, and its history names the VM or container that contained it.

@@ -20,6 +20,7 @@ final class FailureHandling {
     private final ActivityRecorder recorder;
     private final Evacuations evacuations;
     private final DisconnectedGuests guests;
+
     /// The containers of bundles that must be stopped. [StatusInterpreter] requests their stops after all histories have
     /// been read, when it is known where they run.
     private final Deque<Primitive> containersToStop;

@@ -32,8 +32,10 @@ final class HistoryReplay {
     private final NodeConditionBuilder node;
     private final OperationHistories status;
     private final ProbedMigrations migrations;
+
     /// Collects the entries of recurring operations that must be scheduled again, although they are recorded as started.
     private final Set<HistoryEntry> rescheduled;
+
     private OnFail strategy = OnFail.IGNORE;
     private @Nullable HistoryEntry lastFailure;
 

@@ -108,7 +108,9 @@ final class HostFacts {
                 });
         return new UnfitHosts(
                 defects,
-                !defects.isEmpty() && !currentHosts.isEmpty() && currentHosts.stream().allMatch(this::canWait),
+                !defects.isEmpty()
+                        && !currentHosts.isEmpty()
+                        && currentHosts.stream().allMatch(this::canWait),
                 bans);
     }
 
@@ -148,7 +150,8 @@ final class HostFacts {
     /// Whether the defect has proved harmless: the host on which the VM runs reports the same defect.
     private boolean runsWithout(Primitive vm, HostFact.Unfit lacking, List<Node> currentHosts) {
         return lacking.defect().mayBeHarmless()
-                && currentHosts.stream().anyMatch(home -> about(vm).contains(new Report(home, lacking)));
+                && currentHosts.stream()
+                        .anyMatch(home -> about(vm).contains(new Report(home, lacking)));
     }
 
     /// Whether this host has time to keep a VM because of a host fact. It has none while it is evacuated before fencing, or after

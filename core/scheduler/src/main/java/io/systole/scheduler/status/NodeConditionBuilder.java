@@ -18,23 +18,32 @@ final class NodeConditionBuilder {
     final List<OperationHistory> histories = new ArrayList<>();
     boolean online;
     boolean unclean;
+
     /// The node is still joining, so nothing may start on it.
     boolean pending;
+
     boolean standby;
     boolean standbyOnFail;
     boolean maintenance;
     boolean shuttingDown;
+
     /// The status reports the node's state. A remote node that was not seen is spared its fencing if it can be reconnected.
     boolean seen;
+
     boolean fenced;
+
     /// The remote or guest node must be fenced by restarting its VM, container or connection.
     boolean needsReset;
+
     /// The maintenance mode that a remote or guest node was last told of.
     boolean recordedMaintenance;
+
     boolean probesAllowed = true;
     boolean historyRead;
+
     /// The node's own score, which is −INFINITY if it can't run anything.
     Score recordScore;
+
     int priority;
     Optional<FencingDemand> fencing = Optional.empty();
 

@@ -13,7 +13,6 @@ import io.systole.scheduler.situation.DeferredFailure;
 import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.ScoreChange;
-import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

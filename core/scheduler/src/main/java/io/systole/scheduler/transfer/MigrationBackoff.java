@@ -53,7 +53,8 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                             .filter(RecordedMigration::hasFailed)
                             .max(Comparator.comparingLong(it -> it.entry().end()));
             boolean wasAborted = latest.filter(it -> it.entry().wasAborted()).isPresent();
-            // The number in a step includes its own attempt, which does not count if it was aborted.
+            // The number in a step includes its own attempt, which does not count if it was
+            // aborted.
             int failures =
                     wasAborted
                             ? notedFailures(latest.get().entry()) - 1

@@ -80,7 +80,8 @@ final class DrainSimulator {
         Set<String> reachable = active(idlePlan(), it -> !idlePlan().explanation().isLost(it));
         boolean blocks =
                 !Collections.disjoint(withRemedy.remaining(), running)
-                        && !(mayHold && !Collections.disjoint(before.down(), withRemedy.remaining()));
+                        && !(mayHold
+                                && !Collections.disjoint(before.down(), withRemedy.remaining()));
         return before.remaining().isEmpty()
                 && (blocks
                         || withRemedy.down().stream().filter(reachable::contains).count()

@@ -25,6 +25,7 @@ final class FixSearch {
     private final Goal goal;
     private final Function<Schedule, RemedyFinder> finder;
     private final int budget;
+
     /// The value of the simulator's count of plans at which the budget is used up.
     private final int lastPlan;
 

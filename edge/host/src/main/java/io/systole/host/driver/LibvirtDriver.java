@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 /// The [GuestDriver] for what all of libvirt's hypervisors have in common. By itself it serves [GuestKind#OTHER].
 sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirtDriver {
     static final Duration LIMIT = Duration.ofSeconds(20);
+
     /// Separates two lists in the output of `virsh`.
     private static final String SEPARATOR = "/";
 

@@ -134,7 +134,8 @@ public final class LibvirtGuests {
     /// Returns the domain as it was last seen, even if it has just ended.
     public Optional<RunningDomain> last(String name) {
         return Optional.ofNullable(seen.get(name))
-                .filter(it -> Duration.between(it.confirmed, Instant.now()).compareTo(ENDED_MAX_AGE) < 0)
+                .filter(it ->
+                        Duration.between(it.confirmed, Instant.now()).compareTo(ENDED_MAX_AGE) < 0)
                 .map(Seen::domain);
     }
 

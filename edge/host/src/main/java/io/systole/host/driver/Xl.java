@@ -26,6 +26,7 @@ record Xl(HostSystem host) {
     private static final Pattern ROW =
             Pattern.compile(
                     "(?m)^(\\S+) +(\\d{1,9}) +(\\d{1,12}) +\\d+ +([-r][-b][-p][-s]\\S[-d]) +(\\d+\\.\\d+)$");
+
     private static final Pattern JSON_NAME = Pattern.compile("\"name\": *\"([^\"]*)\"");
     private static final Pattern JSON_DISK = Pattern.compile("\"pdev_path\": *\"([^\"]*)\"");
 

@@ -39,7 +39,9 @@ final class PollSchedule {
         boolean isWanted = isRequested || (isAlert && since.compareTo(alertInterval) >= 0);
         boolean isDue =
                 since.compareTo(IDLE_INTERVAL) >= 0
-                        || (isWanted && since.compareTo(lastPollDuration.multipliedBy(PAUSE_FACTOR)) >= 0);
+                        || (isWanted
+                                && since.compareTo(lastPollDuration.multipliedBy(PAUSE_FACTOR))
+                                        >= 0);
         if (isDue) isRequested = false;
         return isDue;
     }

@@ -73,7 +73,8 @@ public final class MountTable {
         Path current = Path.of("/");
         for (int links = 0; !names.isEmpty(); ) {
             current = current.resolve(names.remove()).normalize();
-            if (links == MAX_LINKS || innermostMount(current).filter(Mount::mayHang).isPresent()) continue;
+            if (links == MAX_LINKS || innermostMount(current).filter(Mount::mayHang).isPresent())
+                continue;
             Optional<Path> target = linkTarget(current);
             if (target.isEmpty()) continue;
             links++;

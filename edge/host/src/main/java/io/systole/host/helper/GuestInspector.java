@@ -33,6 +33,7 @@ final class GuestInspector {
     private final LocalDefinitions definitions;
     private final StateSaver saver;
     private final ComparisonCache comparisons = new ComparisonCache();
+
     /// The VMs whose guests could not be read in the last inspection.
     private Set<String> unreadable = Set.of();
 

@@ -200,7 +200,8 @@ public final class HelperService implements RootHelper {
     private synchronized ConfiguredVms cluster(Optional<String> requestToken) throws ToolException {
         Instant now = Instant.now();
         boolean isValid =
-                requestToken.map(token::equals)
+                requestToken
+                        .map(token::equals)
                         .orElseGet(
                                 () -> Duration.between(confirmed, now).abs().compareTo(RECENT) < 0);
         if (configured == null || !isValid) {

@@ -124,9 +124,12 @@ final class HostPrechecker {
         // takes the guest for shut off. The file does not count if the cluster uses it as the
         // definition.
         Optional<Path> libvirtDefinition =
-                hypervisorFiles.ownDefinition()
+                hypervisorFiles
+                        .ownDefinition()
                         .filter(it -> !vm.definition().equals(Optional.of(it.toString())));
-        if (!isRunning && libvirtDefinition.isPresent() && FileErrors.exists(libvirtDefinition.get()))
+        if (!isRunning
+                && libvirtDefinition.isPresent()
+                && FileErrors.exists(libvirtDefinition.get()))
             results.add(new Found(id, Kind.OWN_DEFINITION, ""));
         Path autostart = autostarts.getOrDefault(local.driver(), Map.of()).get(domain);
         if (autostart != null) results.add(new PrecheckResult.Autostarts(id, autostart.toString()));

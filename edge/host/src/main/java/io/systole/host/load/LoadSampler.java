@@ -20,6 +20,7 @@ final class LoadSampler {
 
     private final Path proc;
     private ProcessTimes processes = ProcessTimes.NONE;
+
     /// The processor time, summed over all samples, of the processes other than the cluster's guests and this daemon.
     private long otherTicks;
 

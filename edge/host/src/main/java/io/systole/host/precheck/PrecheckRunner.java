@@ -171,10 +171,12 @@ public final class PrecheckRunner {
         }
         boolean isRecent =
                 published.filter(it -> isWithin(AFTER_A_CHANGE, it.at(), now)).isPresent();
-        if (isReportDue || (!isRecent && !subjects.equals(reportedSubjects))) checkAndPublish(now, request);
+        if (isReportDue || (!isRecent && !subjects.equals(reportedSubjects)))
+            checkAndPublish(now, request);
         else {
             List<PrecheckResult> files = checkFilesAndUpdateFacts(now);
-            if (subjects.equals(reportedSubjects) && !files.equals(reportedFiles)) checkAndPublish(now, request);
+            if (subjects.equals(reportedSubjects) && !files.equals(reportedFiles))
+                checkAndPublish(now, request);
         }
     }
 

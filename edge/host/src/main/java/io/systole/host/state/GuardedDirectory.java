@@ -42,6 +42,7 @@ final class GuardedDirectory implements Closeable {
 
     private static final int MAX_TEXT = 1 << 16;
     private static final int MAX_LINKS = 40;
+
     /// How often [#copy] tries to read a file that keeps changing.
     private static final int READINGS = 5;
 
@@ -140,7 +141,8 @@ final class GuardedDirectory implements Closeable {
         requireDirectory(path(name), entry.get());
         return Optional.of(
                 new GuardedDirectory(
-                        path(name), onEntry(name, it -> handle.newDirectoryStream(it, NOFOLLOW_LINKS))));
+                        path(name),
+                        onEntry(name, it -> handle.newDirectoryStream(it, NOFOLLOW_LINKS))));
     }
 
     void createDirectory(String name, String mode) throws IOException {

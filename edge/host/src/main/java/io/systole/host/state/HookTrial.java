@@ -53,6 +53,7 @@ public final class HookTrial {
 
     private final Programs programs;
     private final Path definition;
+
     /// The file that [#notice] writes, as proof that the hook has reached the root helper.
     private final Path reached;
 

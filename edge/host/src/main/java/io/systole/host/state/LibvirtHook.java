@@ -34,12 +34,16 @@ public final class LibvirtHook {
     private final Path script;
     private final HelperDirectories notes;
     private final HookTrial trial;
+
     /// The marker file of the last trial that has passed.
     private final Path passed;
+
     /// The marker file that keeps the hook for [#RESERVATION].
     private final Path reserved;
+
     /// The file with libvirt's refusal of the hook. It outlasts a reboot.
     private final Path refusal;
+
     private volatile String lastFailure = "it is not installed yet";
     private volatile Optional<String> helperFailure = Optional.empty();
     private volatile Instant lastAttempt = Instant.EPOCH;

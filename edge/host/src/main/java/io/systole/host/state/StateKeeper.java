@@ -169,7 +169,8 @@ public final class StateKeeper {
 
     /// Runs an action under the guest's lock. A save after a stop may outlast the hook, and must end before the next
     /// restore begins.
-    private void withGuestLock(Definition domain, StateCopy copy, Action action) throws IOException {
+    private void withGuestLock(Definition domain, StateCopy copy, Action action)
+            throws IOException {
         tracked.exclusively(
                 domain,
                 () ->

@@ -97,7 +97,8 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
 
     private ApiResponse separate(ApiRequest call, NewSeparation it) throws InterruptedException {
         var variant = it.always() ? Separate.Variant.ALWAYS : Separate.Variant.IF_POSSIBLE;
-        return submitRequest(call, separation(422, document(), it.vms(), variant), it.acceptOutages());
+        return submitRequest(
+                call, separation(422, document(), it.vms(), variant), it.acceptOutages());
     }
 
     private ApiResponse removeSeparation(ApiRequest call) throws InterruptedException {

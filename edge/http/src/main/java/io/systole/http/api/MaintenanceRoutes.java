@@ -30,6 +30,7 @@ record MaintenanceRoutes(
         ClusterFeed feed, RequestSubmitter changes, Function<User, OperatedCluster> operated) {
     private static final String PATH = "/v1/maintenance";
     private static final String ACCEPT = "acceptOutages";
+
     /// The options of a run that begins or resumes here: no reboots, no work command, and no `systole` command that drives
     /// it.
     private static final RunOptions NO_OPTIONS = new RunOptions(false, false, false);

@@ -52,6 +52,7 @@ public final class QueryExecutor implements AutoCloseable {
     private final Map<String, Semaphore> shares = new ConcurrentHashMap<>();
 
     private final SequencedMap<String, CompletableFuture<Data<?>>> answers = new LinkedHashMap<>();
+
     /// The CIB to which the cached answers belong. A query about another CIB empties the cache.
     private @Nullable Element document;
 
@@ -83,7 +84,12 @@ public final class QueryExecutor implements AutoCloseable {
             throws InterruptedException {
         @SuppressWarnings("unchecked") // Each key has answers of one type.
         Data<A> data =
-                (Data<A>) await(findOrSubmit(about, VIEWER.isBound() + key, () -> Data.of(answer.get())));
+                (Data<A>)
+                        await(
+                                findOrSubmit(
+                                        about,
+                                        VIEWER.isBound() + key,
+                                        () -> Data.of(answer.get())));
         return data;
     }
 

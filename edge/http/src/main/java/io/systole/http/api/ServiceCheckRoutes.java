@@ -30,7 +30,8 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
                                 PATH,
                                 NewCheck.class,
                                 "Say when the service in a VM is up",
-                                (call, it) -> submitCheck(call, Optional.of(it.spec()), it.timeout()))
+                                (call, it) ->
+                                        submitCheck(call, Optional.of(it.spec()), it.timeout()))
                         .with(ACCEPT),
                 Route.change(
                                 Verb.DELETE,

@@ -13,6 +13,7 @@ final class Sessions {
 
     /// Beyond this number, the session that was used least recently ends.
     private static final int MAX_SESSIONS = 1000;
+
     private static final int TOKEN_BYTES = 32;
 
     private record Session(User user, long end, long lastUsed) {

@@ -23,6 +23,7 @@ public final class Users {
 
     /// How long an `Authorization` header is accepted before its password is checked again.
     private static final Duration LONGEST_HEADER = Duration.ofMinutes(10);
+
     private static final String BASIC = "Basic ";
 
     /// Checks a password.

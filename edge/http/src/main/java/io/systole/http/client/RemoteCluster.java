@@ -60,8 +60,10 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
     private final Thread listening = Thread.ofVirtual().unstarted(this::listen);
     private final DaemonReportsCache reports = new DaemonReportsCache();
+
     /// Why the last request to repeat the prechecks failed, if it did. [#prechecks] reports it with the older results.
     private volatile Optional<String> repetitionError = Optional.empty();
+
     private volatile Reading latest;
 
     private RemoteCluster(RemoteServer server) {
@@ -135,7 +137,8 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
                             new InputStreamReader(
                                     server.stream("/v1/events"), StandardCharsets.UTF_8))) {
                 for (String line = in.readLine(); line != null; line = in.readLine())
-                    if (line.startsWith("id: ") && !line.substring(4).equals(cibVersion())) refresh();
+                    if (line.startsWith("id: ") && !line.substring(4).equals(cibVersion()))
+                        refresh();
                 Thread.sleep(RECONNECT_DELAY);
             } catch (IOException | RemoteException e) {
                 if (!sleepBeforeReconnect()) return;

@@ -110,7 +110,8 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
                 gaps.stream().filter(gap -> gap.until().isAfter(from)).toList());
     }
 
-    private static ExplainedDecision withWantedMovements(Predicate<Movement> isWanted, ExplainedDecision decision) {
+    private static ExplainedDecision withWantedMovements(
+            Predicate<Movement> isWanted, ExplainedDecision decision) {
         return new ExplainedDecision(
                 decision.number(),
                 decision.at(),

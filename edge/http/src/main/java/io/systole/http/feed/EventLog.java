@@ -46,7 +46,8 @@ final class EventLog {
         last = new Batch(last.number() + 1, index, text.toString());
         batches.add(last);
         size += last.text().length();
-        while (size > MAX_CHARACTERS && batches.size() > 1) size -= batches.remove().text().length();
+        while (size > MAX_CHARACTERS && batches.size() > 1)
+            size -= batches.remove().text().length();
         notifyAll();
     }
 

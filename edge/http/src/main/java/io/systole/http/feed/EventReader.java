@@ -10,8 +10,10 @@ public final class EventReader implements AutoCloseable {
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
     private final EventLog events;
+
     /// The whole state as an event, if it has yet to be sent.
     private String initialState = "";
+
     private long lastBatch;
 
     EventReader(ClusterFeed feed, EventLog events, Optional<String> lastId) {

@@ -75,7 +75,9 @@ public final class RecordReader {
         if (type instanceof ParameterizedType it) {
             Type elementType = it.getActualTypeArguments()[it.getActualTypeArguments().length - 1];
             if (it.getRawType() == Optional.class)
-                return value == null ? Optional.empty() : Optional.of(value(value, elementType, name));
+                return value == null
+                        ? Optional.empty()
+                        : Optional.of(value(value, elementType, name));
             if (it.getRawType() == List.class) return list(value, elementType, name);
             if (it.getRawType() == Map.class) return map(value, elementType, name);
         }
@@ -141,7 +143,8 @@ public final class RecordReader {
                 "'%s' must be one of: %s.".formatted(name, String.join(", ", constants.keySet())));
     }
 
-    private List<Object> list(@Nullable Object value, Type elementType, String name) throws MalformedJson {
+    private List<Object> list(@Nullable Object value, Type elementType, String name)
+            throws MalformedJson {
         if (value == null) return List.of();
         if (!(value instanceof List<?> items))
             throw new MalformedJson("'%s' must be a list.".formatted(name));

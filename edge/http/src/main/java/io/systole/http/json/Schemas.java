@@ -78,7 +78,8 @@ public final class Schemas {
             if (it.getRawType() == Optional.class) return schema(elementType, mayBeLeftOut);
             if (it.getRawType() == List.class)
                 return Map.of("type", "array", "items", schema(elementType, mayBeLeftOut));
-            return Map.of("type", "object", "additionalProperties", schema(elementType, mayBeLeftOut));
+            return Map.of(
+                    "type", "object", "additionalProperties", schema(elementType, mayBeLeftOut));
         }
         return nonGenericSchema((Class<?>) type, mayBeLeftOut);
     }

@@ -147,7 +147,9 @@ public final class Handover {
                 "Systole decides on " + here,
                 now ->
                         ", by the policy %s.%s"
-                                .formatted(now.policy(), nextStepHint("systole", now.stockHosts(), here)));
+                                .formatted(
+                                        now.policy(),
+                                        nextStepHint("systole", now.stockHosts(), here)));
     }
 
     /// Makes Pacemaker's own scheduler the scheduler of this host.

@@ -57,9 +57,12 @@ public final class Journal implements AutoCloseable {
     /// exception the next update begins a new file.
     public void write(Instant at, CibUpdate update) throws IOException {
         FileChannel open = file;
-        boolean patchApplies = update.patch().filter(it -> it.source().equals(lastVersion)).isPresent();
+        boolean patchApplies =
+                update.patch().filter(it -> it.source().equals(lastVersion)).isPresent();
         boolean continuesFile =
-                open != null && at.isBefore(nextDay) && (patchApplies || update.version().follows(lastVersion));
+                open != null
+                        && at.isBefore(nextDay)
+                        && (patchApplies || update.version().follows(lastVersion));
         if (open == null || !continuesFile) open = beginFile(at);
         boolean isWhole = !continuesFile || !patchApplies;
         Element written = isWhole ? update.document() : update.patch().orElseThrow().diff();

@@ -31,9 +31,12 @@ final class Bzip2Stream implements AutoCloseable {
                     JAVA_INT.withName("available"),
                     MemoryLayout.sequenceLayout(2, JAVA_INT).withName("total"),
                     MemoryLayout.paddingLayout(4));
+
     /// The layout of `bz_stream`. Its last four pointers are the library's state and an optional allocator.
     private static final MemoryLayout STREAM =
-            MemoryLayout.structLayout(BUFFER_FIELDS, BUFFER_FIELDS, MemoryLayout.sequenceLayout(4, ADDRESS));
+            MemoryLayout.structLayout(
+                    BUFFER_FIELDS, BUFFER_FIELDS, MemoryLayout.sequenceLayout(4, ADDRESS));
+
     // Offsets in `bz_stream`.
     private static final long IN = 0;
     private static final long OUT = BUFFER_FIELDS.byteSize();

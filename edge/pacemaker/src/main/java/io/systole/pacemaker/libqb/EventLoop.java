@@ -72,7 +72,10 @@ final class EventLoop {
 
     void wake() {
         try (Arena arena = Arena.ofConfined()) {
-            long _ = (long) WRITE.invokeExact(wakeUpDescriptor, arena.allocateFrom(JAVA_LONG, 1), 8L);
+            long _ =
+                    (long)
+                            WRITE.invokeExact(
+                                    wakeUpDescriptor, arena.allocateFrom(JAVA_LONG, 1), 8L);
         } catch (Throwable thrown) {
             throw Native.unexpected(thrown);
         }
@@ -85,7 +88,11 @@ final class EventLoop {
             var entries = arena.allocate((long) POLL_ENTRY * (watched.size() + 1), 4);
             setEntry(entries, 0, wakeUpDescriptor, POLLIN);
             for (int i = 0; i < watched.size(); i++)
-                setEntry(entries, i + 1, watched.get(i).getKey(), watched.get(i).getValue().events());
+                setEntry(
+                        entries,
+                        i + 1,
+                        watched.get(i).getKey(),
+                        watched.get(i).getValue().events());
             int ready =
                     (int)
                             POLL.invokeExact(

@@ -59,6 +59,7 @@ public final class IpcServer {
 
     /// The user id that leaves the owner of the buffers as it is.
     private static final int UNCHANGED = -1;
+
     private static final int OWNER_AND_GROUP = 0660;
     private static final int RETRY_MILLISECONDS = 10;
 

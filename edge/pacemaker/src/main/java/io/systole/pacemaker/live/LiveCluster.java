@@ -162,7 +162,9 @@ public final class LiveCluster implements Cluster, AutoCloseable {
                                 .formatted(localVersion, dcVersion));
             // The DC has a newer configuration. Wait until it arrives here.
             if (dcVersion.next().compareTo(localVersion.next()) > 0) {
-                latest.await(it -> CibVersion.of(it).compareTo(localVersion.next()) >= 0, ARRIVAL_TIMEOUT);
+                latest.await(
+                        it -> CibVersion.of(it).compareTo(localVersion.next()) >= 0,
+                        ARRIVAL_TIMEOUT);
                 continue;
             }
             try {
@@ -170,7 +172,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
                         dcVersion.applyTo(configurationOnly(now, now)),
                         dcVersion.next().applyTo(configurationOnly(now, changed)),
                         user);
-                latest.await(it -> CibVersion.of(it).compareTo(dcVersion.next()) >= 0, ARRIVAL_TIMEOUT);
+                latest.await(
+                        it -> CibVersion.of(it).compareTo(dcVersion.next()) >= 0, ARRIVAL_TIMEOUT);
                 return ClusterReply.accepted();
             } catch (ToolException problem) {
                 if (problem.reason() != Reason.OUTDATED)

@@ -124,7 +124,8 @@ public final class ReportReader {
             tools.publish(HostSignals.CHECK_REQUEST, number);
             Instant end = clock.instant().plus(ANSWER_TIMEOUT);
             do Thread.sleep(ANSWER_POLL);
-            while (clock.instant().isBefore(end) && requirePrecheckReports(document).isAwaited(request));
+            while (clock.instant().isBefore(end)
+                    && requirePrecheckReports(document).isAwaited(request));
             lastRequest = request;
         } catch (ToolException failure) {
             lastRequest =

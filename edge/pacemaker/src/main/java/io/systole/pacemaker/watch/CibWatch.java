@@ -30,6 +30,7 @@ public final class CibWatch implements AutoCloseable {
 
     /// How long a new connection waits for its first answer. The time doubles after each failure.
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(2);
+
     private static final Duration MAX_FIRST_ANSWER = Duration.ofSeconds(30);
 
     /// What is known of the CIB manager.
