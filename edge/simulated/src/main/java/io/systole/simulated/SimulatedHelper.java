@@ -1,6 +1,7 @@
 package io.systole.simulated;
 
 import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DomainComparison;
@@ -137,6 +138,12 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
         versions.forEach((vm, version) -> wanted.put(guest(vm), version));
         List<String> errors = exchange.fetch(wanted, sources);
         return new Copies(compare(versions).reports(), errors);
+    }
+
+    @Override
+    public List<OutdatedDisk> compareImages(
+            String vm, DefinitionVersion current, List<NodeName> witnesses) throws IOException {
+        return exchange.compareImages(guest(vm), current, witnesses);
     }
 
     @Override

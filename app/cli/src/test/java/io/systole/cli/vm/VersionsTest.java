@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.report.VmFinding;
 import io.systole.control.workflow.EarlierConfiguration;
@@ -16,7 +17,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +63,18 @@ class VersionsTest {
         vms.expect("edit --sync", 0);
         assertEverywhere(SECOND);
         assertEquals(List.of(), vms.notes().outdatedHosts());
+    }
+
+    @Test
+    void aVersionThatWasNeverRecordedReplacesThatOfTheVmsHostOnlyOnRequest() {
+        vms.expect("edit --sync", 0);
+        var unrecorded = DefinitionCopy.next(SECOND, vms.notes().version().stream());
+        var former = DefinitionCopy.next(FIRST, Stream.empty());
+        vms.hosts.execute(KVM3, List.of(unrecorded.write(DB, Optional.of(former))));
+        vms.expectRefusal("edit --sync", 12, "differs between kvm2 and kvm3");
+        vms.expect("edit db --sync --from kvm2", 0);
+        assertEverywhere(FIRST);
+        assertEquals(3, vms.notes().version().orElseThrow().number());
     }
 
     @Test

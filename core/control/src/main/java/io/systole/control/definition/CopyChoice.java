@@ -56,7 +56,16 @@ public sealed interface CopyChoice {
                                 .flatMap(own -> isVersioned.test(own) ? newest : Optional.of(own));
         if (candidate.isEmpty()) return new None();
         Chosen chosen = candidate.get();
+        // A version that the CIB does not know may name an image that the guest has abandoned.
+        Predicate<Chosen> isRecorded =
+                it -> current.isPresent() && it.copy.version().equals(current);
+        Chosen first = all.getFirst();
+        if (named.isEmpty()
+                && isRecorded.test(first)
+                && !first.copy.digest().equals(chosen.copy.digest()))
+            return new Conflict(first.host, chosen.host);
         if (isVersioned.test(chosen)
+                && !isRecorded.test(chosen)
                 && !chosen.copy.digest().equals(newest.orElseThrow().copy.digest()))
             return new Superseded(newest.get().host);
         // Unless the operator has chosen, a different copy is a conflict if it is newer than the

@@ -125,6 +125,16 @@ public record DefinitionNotes(
         return new DefinitionNotes(version, outdatedHosts, disks, pendingEdits);
     }
 
+    /// Adds those of the disks that are not noted as outdated yet.
+    public DefinitionNotes withFurtherOutdatedDisks(List<OutdatedDisk> disks) {
+        List<String> noted = outdatedDisks.stream().map(OutdatedDisk::target).toList();
+        return withOutdatedDisks(
+                Stream.concat(
+                                outdatedDisks.stream(),
+                                disks.stream().filter(it -> !noted.contains(it.target())))
+                        .toList());
+    }
+
     public DefinitionNotes withPendingEdits(Stream<PendingEdit> edits) {
         return new DefinitionNotes(
                 version, outdatedHosts, outdatedDisks, edits.distinct().toList());

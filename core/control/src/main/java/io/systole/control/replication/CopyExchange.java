@@ -1,8 +1,11 @@
 package io.systole.control.replication;
 
 import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DefinitionCopy;
+import io.systole.control.definition.DeviceChange;
+import io.systole.control.definition.DomainComparison;
 import io.systole.control.definition.DomainEditor;
 import io.systole.control.definition.DomainHosts;
 import io.systole.control.definition.DomainHosts.Call;
@@ -13,6 +16,7 @@ import io.systole.control.facts.CopyReport;
 import io.systole.control.facts.DefinitionPrecheck;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.replication.DefinitionHelper.NewVersion;
+import io.systole.model.GuestCapability;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,27 +66,28 @@ public record CopyExchange(
                 copy.flatMap(DefinitionCopy::version));
     }
 
-    /// Gets these versions, or later ones, from the first host that has them.
+    /// Gets these versions, or later ones, from the first host that has them. A host that has the file on shared storage is no
+    /// source, because this host then lacks only the mount.
     ///
     /// @return the errors
     public List<String> fetch(Map<Guest, DefinitionVersion> wanted, List<NodeName> sources)
             throws IOException {
         // Skip files on shared storage: while it is not mounted, they would land in the mount
         // point.
-        var open =
+        var remaining =
                 new ArrayList<>(
                         wanted.keySet().stream().filter(it -> !thisHost.isShared(it)).toList());
         var errors = new LinkedHashSet<String>();
         for (NodeName source : sources) {
             var calls = new ArrayList<Call>();
-            for (Guest vm : open)
+            for (Guest vm : remaining)
                 calls.addAll(
                         List.of(
                                 new Call(Verb.READ_COPY, file(vm)),
                                 new Call(Verb.LOCATE, file(vm))));
             var replies = hosts.execute(source, calls).iterator();
             var writes = new LinkedHashMap<Guest, Call>();
-            for (Guest vm : open) {
+            for (Guest vm : remaining) {
                 Reply reply = replies.next();
                 boolean isSharedThere = PathLocation.of(replies.next()).isSharedFileSystem();
                 if (reply.isError()) errors.add(source + ": " + reply.text().strip());
@@ -96,9 +101,42 @@ public record CopyExchange(
             }
             for (Reply it : hosts.execute(here, List.copyOf(writes.values())))
                 if (!it.isOk()) errors.add(it.text().strip());
-            open.removeAll(writes.keySet());
+            remaining.removeAll(writes.keySet());
         }
         return List.copyOf(errors);
+    }
+
+    /// See [DefinitionHelper#compareImages].
+    ///
+    /// @throws IOException if a witness that might have the version can't be read
+    public List<OutdatedDisk> compareImages(
+            Guest vm, DefinitionVersion current, List<NodeName> witnesses) throws IOException {
+        Optional<DefinitionCopy> own = thisHost.copy(vm);
+        if (own.isEmpty() || !vm.kind().has(GuestCapability.FOLLOWED_DISKS)) return List.of();
+        var errors = new ArrayList<String>();
+        for (NodeName witness : witnesses) {
+            Reply reply = read(witness, file(vm));
+            if (reply.isError()) errors.add(witness + ": " + reply.text().strip());
+            var theirs = DefinitionCopy.of(reply).filter(it -> it.isAtLeast(current));
+            if (theirs.isPresent())
+                return DomainComparison.between(parse(vm, own.get()), parse(vm, theirs.get()))
+                        .stream()
+                        .filter(DeviceChange::isOfImage)
+                        .map(DeviceChange::asOutdatedDisk)
+                        .toList();
+        }
+        if (!errors.isEmpty()) throw new IOException(errors.getFirst());
+        return List.of();
+    }
+
+    private static Definition parse(Guest vm, DefinitionCopy copy) throws IOException {
+        return new DefinitionPrecheck(Definition.Kind.LIBVIRT, copy.text())
+                .definition()
+                .orElseThrow(() -> new IOException(file(vm) + " is invalid"));
+    }
+
+    private Reply read(NodeName host, String file) {
+        return hosts.execute(host, List.of(new Call(Verb.READ_COPY, file))).getFirst();
     }
 
     /// Writes the next version of the definition on this host and the others. In that version, `devices` have the images that the
@@ -120,10 +158,7 @@ public record CopyExchange(
                                 new IOException(
                                         file
                                                 + " is not the current version, or was changed by hand"));
-        Definition definition =
-                new DefinitionPrecheck(guest.kind(), base.text())
-                        .definition()
-                        .orElseThrow(() -> new IOException(file + " is invalid"));
+        Definition definition = parse(vm, base);
         String text =
                 DomainEditor.adopting(
                                 definition,
@@ -148,8 +183,7 @@ public record CopyExchange(
     }
 
     private boolean push(DefinitionCopy next, String file, NodeName host) {
-        return DefinitionCopy.of(
-                        hosts.execute(host, List.of(new Call(Verb.READ_COPY, file))).getFirst())
+        return DefinitionCopy.of(read(host, file))
                 .filter(next::supersedes)
                 .filter(former ->
                         hosts.execute(host, List.of(next.write(file, Optional.of(former))))

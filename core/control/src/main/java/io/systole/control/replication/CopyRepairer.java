@@ -3,8 +3,10 @@ package io.systole.control.replication;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.CibStore;
 import io.systole.control.ClusterReply;
+import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.facts.CopyReport;
 import io.systole.control.facts.CopyReport.State;
@@ -18,8 +20,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A task of `systoled` that fetches this host's missing or outdated copies of VM definitions from other hosts, and records in
 /// the CIB whether the copies are current. It covers only managed definitions, which have a version in the CIB. Not thread-safe.
+///
+/// A copy can also be newer than the CIB's version, if its writer could not record it. It then becomes the current version.
 public final class CopyRepairer {
     /// The pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofSeconds(1);
@@ -44,6 +50,7 @@ public final class CopyRepairer {
     /// Copies are fetched in batches, so that a new host can start the first VMs soon.
     private static final int BATCH = 50;
 
+    /// A fetch, and the circumstances in which it was tried. If they change, it is repeated at once.
     private record Attempt(
             DefinitionVersion version, State state, List<NodeName> peers, Instant at) {}
 
@@ -61,7 +68,11 @@ public final class CopyRepairer {
     private @Nullable Element configuration;
     private Instant scannedAt = Instant.EPOCH;
     private List<CopyReport> lastReports = List.of();
-    private String error = "";
+
+    /// The reports of the first scan: what this host has brought along from before its boot.
+    private @Nullable List<CopyReport> firstReports;
+
+    private String fetchError = "";
     private volatile List<PrecheckResult> findings = List.of();
 
     /// @param cleanUp erases the history of a resource on this host
@@ -132,12 +143,7 @@ public final class CopyRepairer {
         var reports = new LinkedHashMap<String, CopyReport>();
         if (!managed.isEmpty())
             helper.compare(versions(managed)).reports().forEach(it -> reports.put(it.vm(), it));
-        // Whoever wrote a newer copy is usually about to record it in the CIB.
-        recordInCib(
-                reports.values().stream()
-                        .filter(it -> it.state() != State.NEWER || lastReports.contains(it))
-                        .toList());
-        lastReports = List.copyOf(reports.values());
+        var errors = new ArrayList<>(recordScan(List.copyOf(reports.values())));
         reports.values().stream()
                 .filter(it -> !it.needsFetch())
                 .forEach(it -> attempts.remove(it.vm()));
@@ -149,10 +155,12 @@ public final class CopyRepairer {
                         new Attempt(version(it.vm()), it.state(), peers, clock.instant())));
         for (List<CopyReport> batch : due.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
             var answer = helper.fetch(versions(batch.stream().map(CopyReport::vm).toList()), peers);
-            error = answer.errors().stream().findFirst().orElse("no host that is online has it");
+            fetchError =
+                    answer.errors().stream().findFirst().orElse("no host that is online has it");
             List<CopyReport> fetched = answer.reports();
             fetched.forEach(it -> reports.put(it.vm(), it));
-            recordInCib(fetched.stream().filter(it -> it.state() != State.NEWER).toList());
+            recordInCib(
+                    fetched.stream().filter(it -> it.state() != State.NEWER).toList(), Map.of());
             cleanUpRepaired(
                     fetched.stream().filter(it -> !it.needsFetch()).map(CopyReport::vm).toList());
         }
@@ -164,14 +172,51 @@ public final class CopyRepairer {
                         .toList();
         List<String> lacking =
                 reports.values().stream()
-                        .filter(it -> it.needsFetch() && isNeeded(it.state()))
+                        .filter(it -> it.needsFetch() && blocksStart(it.state()))
                         .map(CopyReport::vm)
                         .toList();
         if (!lacking.isEmpty())
-            throw new IOException("that of %s: %s".formatted(NameList.and(lacking), error));
+            errors.add("that of %s: %s".formatted(NameList.and(lacking), fetchError));
+        if (!errors.isEmpty()) throw new IOException(errors.getFirst());
     }
 
-    private static boolean isNeeded(State state) {
+    /// Records a scan in the CIB, and returns why any newer copy could not be recorded.
+    private List<String> recordScan(List<CopyReport> reports) throws IOException {
+        if (firstReports == null) firstReports = lastReports = reports;
+        var recordable = new ArrayList<CopyReport>();
+        var outdated = new HashMap<String, List<OutdatedDisk>>();
+        var errors = new ArrayList<String>();
+        for (CopyReport report : reports)
+            try {
+                if (report.state() == State.NEWER) {
+                    // Its writer is usually about to record it, so it must be seen twice.
+                    if (!lastReports.contains(report)) continue;
+                    outdated.put(
+                            report.vm(), abandonedImages(report, firstReports.contains(report)));
+                }
+                recordable.add(report);
+            } catch (IOException failure) {
+                errors.add("that of %s: %s".formatted(report.vm(), failure.getMessage()));
+            }
+        recordInCib(recordable, outdated);
+        lastReports = reports;
+        return errors;
+    }
+
+    /// Returns the disks for which a newer copy may name an image that the guest has abandoned. That happens if a host follows a
+    /// snapshot and dies before any other knows of it: the VM is then started on the former image, and its latest data is there.
+    ///
+    /// @param isFromBeforeBoot whether this host has been away with the copy, so that the VM may have run elsewhere meanwhile
+    private List<OutdatedDisk> abandonedImages(CopyReport newer, boolean isFromBeforeBoot)
+            throws IOException {
+        List<NodeName> active = ActiveOnHost.hosts(cluster.document(), newer.vm());
+        if (newer.isShared() || active.contains(host)) return List.of();
+        var witnesses = new LinkedHashSet<>(active);
+        if (isFromBeforeBoot) witnesses.addAll(writer.peers());
+        return helper.compareImages(newer.vm(), version(newer.vm()), List.copyOf(witnesses));
+    }
+
+    private static boolean blocksStart(State state) {
         return state == State.MISSING || state == State.OLDER;
     }
 
@@ -181,11 +226,14 @@ public final class CopyRepairer {
                 && (last == null
                         || !last.equals(
                                 new Attempt(version(report.vm()), report.state(), peers, last.at))
-                        || !isWithin(isNeeded(report.state()) ? RETRY : RARE_RETRY, last.at));
+                        || !isWithin(blocksStart(report.state()) ? RETRY : RARE_RETRY, last.at));
     }
 
     /// Records the reports in the CIB. A report counts only for the version with which the copy was compared.
-    private void recordInCib(List<CopyReport> reports) throws IOException {
+    ///
+    /// @param outdated by VM, the disks to note in the same change. That keeps the VM from starting until its definition is corrected
+    private void recordInCib(List<CopyReport> reports, Map<String, List<OutdatedDisk>> outdated)
+            throws IOException {
         if (reports.isEmpty()) return;
         writer.change(document -> {
             var all = DefinitionNotes.all(document);
@@ -193,7 +241,10 @@ public final class CopyRepairer {
             Element changed = document;
             for (CopyReport report : reports) {
                 DefinitionNotes present = all.getOrDefault(report.vm(), DefinitionNotes.NONE);
-                DefinitionNotes wanted = report.appliedTo(present, host, others);
+                DefinitionNotes wanted =
+                        report.appliedTo(present, host, others)
+                                .withFurtherOutdatedDisks(
+                                        outdated.getOrDefault(report.vm(), List.of()));
                 if (!wanted.equals(present)
                         && present.version().equals(Optional.of(version(report.vm()))))
                     changed = wanted.in(changed, report.vm());

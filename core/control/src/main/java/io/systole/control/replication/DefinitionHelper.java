@@ -1,6 +1,7 @@
 package io.systole.control.replication;
 
 import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.facts.CopyReport;
 import io.systole.control.facts.GuestReport;
 import io.systole.control.migration.PrecheckResult;
@@ -33,6 +34,12 @@ public interface DefinitionHelper {
 
     /// Like [#compare], but first gets the versions, or later ones, from the first of the `sources` that has them.
     Copies fetch(Map<String, DefinitionVersion> versions, List<NodeName> sources)
+            throws IOException;
+
+    /// Compares the images in this host's copy with those on the first of the `witnesses` that has `current` or a later version.
+    ///
+    /// @return the disks that differ, with the witness's image as the used one; none if no witness has such a version
+    List<OutdatedDisk> compareImages(String vm, DefinitionVersion current, List<NodeName> witnesses)
             throws IOException;
 
     /// Writes the version after `current` on this host and its `peers`. In it, `devices` have the images that the guest uses.

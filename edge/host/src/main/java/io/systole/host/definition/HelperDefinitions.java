@@ -1,6 +1,7 @@
 package io.systole.host.definition;
 
 import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.CibStore;
 import io.systole.control.facts.CopyReport;
 import io.systole.control.migration.PrecheckFormat;
@@ -47,6 +48,14 @@ public final class HelperDefinitions implements DefinitionHelper {
     public Copies fetch(Map<String, DefinitionVersion> versions, List<NodeName> sources)
             throws IOException {
         return copies(helper.run(new HelperRequest.Fetch(token(), names(sources), versions)));
+    }
+
+    @Override
+    public List<OutdatedDisk> compareImages(
+            String vm, DefinitionVersion current, List<NodeName> witnesses) throws IOException {
+        return helper.run(new HelperRequest.Images(token(), names(witnesses), vm, current)).stream()
+                .flatMap(it -> OutdatedDisk.parse(it).stream())
+                .toList();
     }
 
     @Override

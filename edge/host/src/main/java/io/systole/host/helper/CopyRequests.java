@@ -1,6 +1,7 @@
 package io.systole.host.helper;
 
 import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DomainHosts;
 import io.systole.control.migration.Hypervisor.Guest;
@@ -49,6 +50,17 @@ record CopyRequests(
         hookDemand.update(cluster);
         lines.addAll(reports(exchange, versions));
         return lines;
+    }
+
+    List<String> compareImages(HelperRequest.Images request, ConfiguredVms cluster)
+            throws IOException {
+        var disks =
+                exchange(cluster)
+                        .compareImages(
+                                cluster.vm(request.vm()),
+                                request.current(),
+                                cluster.nodes(request.hosts()));
+        return disks.stream().map(it -> OutdatedDisk.format(List.of(it))).toList();
     }
 
     List<String> follow(HelperRequest.Follow request, ConfiguredVms cluster) throws IOException {

@@ -22,6 +22,7 @@ import io.systole.host.protocol.HelperRequest.Domains;
 import io.systole.host.protocol.HelperRequest.Fetch;
 import io.systole.host.protocol.HelperRequest.Follow;
 import io.systole.host.protocol.HelperRequest.Guests;
+import io.systole.host.protocol.HelperRequest.Images;
 import io.systole.host.protocol.HelperRequest.LastPause;
 import io.systole.host.protocol.HelperRequest.Load;
 import io.systole.host.protocol.HelperRequest.Progress;
@@ -148,6 +149,7 @@ public final class HelperService implements RootHelper {
             case Guests it -> inspector.inspect(cluster.find(it.vms()));
             case Copies it -> copies.compare(it, cluster);
             case Fetch it -> copies.fetch(it, cluster);
+            case Images it -> copies.compareImages(it, cluster);
             case Follow it -> copies.follow(it, cluster);
             case Domains _ ->
                     drivers.list(cluster.all()).stream().map(ListedDomain::format).toList();

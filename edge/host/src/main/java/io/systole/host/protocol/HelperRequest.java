@@ -69,6 +69,16 @@ public sealed interface HelperRequest {
         }
     }
 
+    /// Compares the images in this host's copy with those on the first of these hosts that has at least this version. The answer
+    /// is a list of `OutdatedDisk`s.
+    record Images(String token, List<String> hosts, String vm, DefinitionVersion current)
+            implements AboutFiles {
+        @Override
+        public String format() {
+            return line("images " + token + " " + word(hosts), words(Map.of(vm, current)));
+        }
+    }
+
     /// Writes the next version of a definition, with the images that the guest uses for these devices, here and on these hosts.
     /// The answer has the version, then the hosts that lack it.
     record Follow(
@@ -173,6 +183,7 @@ public sealed interface HelperRequest {
                                 words.remove(),
                                 List.of(words.remove().split(",")),
                                 versions(words));
+                case "images" -> images(words);
                 case "follow" -> follow(words);
                 case "domains" -> new Domains(words.remove());
                 case "load" -> new Load(words.remove());
@@ -193,11 +204,16 @@ public sealed interface HelperRequest {
         }
     }
 
-    private static Follow follow(Deque<String> words) {
+    private static Images images(Deque<String> words) {
         String token = words.remove();
         List<String> hosts = List.of(words.remove().split(","));
         var vm = versions(List.of(words.remove())).entrySet().iterator().next();
-        return new Follow(token, hosts, vm.getKey(), vm.getValue(), List.copyOf(words));
+        return new Images(token, hosts, vm.getKey(), vm.getValue());
+    }
+
+    private static Follow follow(Deque<String> words) {
+        Images start = images(words);
+        return new Follow(start.token, start.hosts, start.vm, start.current, List.copyOf(words));
     }
 
     private static int number(String word) throws IOException {

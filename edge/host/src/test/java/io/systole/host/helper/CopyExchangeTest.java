@@ -155,6 +155,14 @@ class CopyExchangeTest {
     }
 
     @Test
+    void theImagesOfAnUnrecordedVersionAreComparedWithThoseOfTheRecordedOne() {
+        give(HERE, second);
+        assertEquals("ok", ask("images", 1, first.digest()).strip());
+        give(THERE, first);
+        assertEquals("vda /second /first\nok", ask("images", 1, first.digest()));
+    }
+
+    @Test
     void libvirtsOwnDefinitionIsReportedOnlyIfItIsNewer() throws IOException {
         give(HERE, first);
         Path own =

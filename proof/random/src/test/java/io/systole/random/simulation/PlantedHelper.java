@@ -1,6 +1,7 @@
 package io.systole.random.simulation;
 
 import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.definition.DeviceChange;
 import io.systole.control.replication.DefinitionHelper;
 import io.systole.model.NodeName;
@@ -46,6 +47,12 @@ record PlantedHelper(DefinitionHelper helper, Defect defect) implements Definiti
     public Copies fetch(Map<String, DefinitionVersion> versions, List<NodeName> sources)
             throws IOException {
         return helper.fetch(versions, defect == Defect.NEVER_FETCHES ? List.of() : sources);
+    }
+
+    @Override
+    public List<OutdatedDisk> compareImages(
+            String vm, DefinitionVersion current, List<NodeName> witnesses) throws IOException {
+        return helper.compareImages(vm, current, witnesses);
     }
 
     @Override
